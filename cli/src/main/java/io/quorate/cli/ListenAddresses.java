@@ -26,7 +26,10 @@ import java.util.function.Consumer;
  */
 final class ListenAddresses {
 
-    /** Longer than the JVM caches a failed DNS lookup by default. */
+    /**
+     * How long to wait for the addresses: longer than the JVM caches a failed DNS lookup by
+     * default.
+     */
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static final long PAUSE_MILLIS = 250;

@@ -74,7 +74,10 @@ final class LogContents implements StorageReport.RecordVisitor {
         this.newestMax = newestMax;
     }
 
-    /** Resets the summary for a second pass, which decodes each group with its own engine. */
+    /**
+     * Resets the summary for a second pass over the log, which decodes each group's records with
+     * the engine that {@code engines} names for that group.
+     */
     void restartWith(Map<Integer, String> engines) {
         engines.forEach((group, name) -> enginesByGroup.put(group, Providers.engines().find(name)));
         newest.clear();

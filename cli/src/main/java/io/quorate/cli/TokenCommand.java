@@ -105,7 +105,10 @@ final class TokenCommand extends BaseCommand {
                 Instant.now().plus(Duration.ofDays(days)).truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** Checks the users file first, since a token that is not listed there would be useless. */
+    /**
+     * Checks the path of the users file before the token is saved or printed, since a token that
+     * cannot be listed there would be useless.
+     */
     private static void requireFile(Path users) {
         if (Files.isDirectory(users)) {
             throw new UsageException(users + " is a folder, and not a file of users");

@@ -64,7 +64,10 @@ final class UpCommand extends JsonCommand {
             description = "How long the nodes may take to serve (default: ${DEFAULT-VALUE} s).")
     private double seconds = 120;
 
-    /** The processes in the folder, whether this command or an earlier one has started them. */
+    /**
+     * The running processes of the local cluster's nodes, whether this command or an earlier one
+     * has started them.
+     */
     private final TreeMap<NodeId, ProcessHandle> running = new TreeMap<>();
 
     /** The nodes that this command has started. */

@@ -79,9 +79,9 @@ public interface ConsensusEngine extends AutoCloseable {
      * Replaces the members. Completes when the new membership is decided and in effect.
      *
      * <p>Completes exceptionally with a {@link ConsensusException}: {@link
-     * ConsensusError.StaleMembership} or {@link ConsensusError.NotLeader} if nothing has changed,
+     * ConsensusError.StaleMembership} or {@link ConsensusError.NotLeader} if nothing has changed;
      * {@link ConsensusError.LeadershipLost} or {@link ConsensusError.Timeout} if the change may
-     * still take effect (check {@link #status}), or, {@link ConsensusError.Unsupported}.
+     * still take effect (check {@link #status}); or {@link ConsensusError.Unsupported}.
      */
     CompletionStage<Membership> changeMembership(MembershipChange change);
 

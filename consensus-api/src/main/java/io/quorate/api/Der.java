@@ -17,7 +17,10 @@ final class Der {
     static final int IDENTIFIER = 0x06;
     static final int SEQUENCE = 0x30;
 
-    /** A first length byte of at least this value holds the number of length bytes that follow. */
+    /**
+     * Marks DER's long form of a length, in which the other bits of the first byte give the number
+     * of length bytes that follow.
+     */
     private static final int LONG_FORM = 0x80;
 
     private static final int LENGTH_BYTES_MAX = 3;

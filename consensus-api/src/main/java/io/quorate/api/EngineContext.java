@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param settings the provider's own settings
  * @param seed the seed of its random numbers (election timeouts); differs between nodes
  * @param host the threads and budgets that it shares with the node's other groups; empty for a
- *     standalone replica
+ *     replica that has its node to itself
  */
 public record EngineContext(
         ClusterId cluster,
@@ -42,7 +42,7 @@ public record EngineContext(
         }
     }
 
-    /** Creates the context of a standalone replica, which shares its node with no other group. */
+    /** Creates the context of a replica that shares its node with no other group. */
     public EngineContext(
             ClusterId cluster,
             int group,

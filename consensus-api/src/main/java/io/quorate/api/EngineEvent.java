@@ -60,7 +60,8 @@ public record EngineEvent(
          */
         SNAPSHOT_LACKS_SPACE,
         /**
-         * A snapshot could not be taken or received for another reason. The replica keeps running.
+         * A snapshot could not be taken or received, for a reason other than lack of disk space.
+         * The replica keeps running.
          */
         SNAPSHOT_FAILED
     }

@@ -19,11 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReplicaRuntime {
 
-    /** Creates the sessions for the engine that will get this context. */
+    /**
+     * Creates the {@link Sessions} of a replica whose engine will be created with {@code context}.
+     */
     Sessions sessions(EngineContext context, SubmitLimits limits);
 
     /**
-     * The repair for a storage; empty if the parts do not support one, or it is turned off.
+     * The {@link LogRepair} for a storage; empty if the engine or the storage does not support
+     * repair, or repair is turned off.
      *
      * @param factory the application's factory, if it has set one
      */
@@ -126,7 +129,10 @@ public interface ReplicaRuntime {
     /** Serves a replica's commands and reads, and retries them through elections. */
     interface Sessions extends AutoCloseable {
 
-        /** The state machine for the engine: the application's, with the table of sessions. */
+        /**
+         * The state machine to give to the engine: the application's, extended by a table of
+         * sessions.
+         */
         StateMachine stateMachine();
 
         /** Starts to serve. Call it before the transport is started. */
@@ -163,7 +169,7 @@ public interface ReplicaRuntime {
     /** Finds and repairs damage in a replica's log and snapshots. */
     interface LogRepair {
 
-        /** Opens the storage with the redundant files that a repair needs. */
+        /** A provider that opens the storage with the redundant files that a repair needs. */
         StorageProvider storage();
 
         /**

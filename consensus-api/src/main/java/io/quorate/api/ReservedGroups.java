@@ -38,7 +38,10 @@ public final class ReservedGroups {
      */
     public static final int HOSTED_ENGINES = REPAIR + 2;
 
-    /** As {@link #SUBMIT}, for all groups of a {@link ReplicaNode}. */
+    /**
+     * The forwarded commands and results of {@link Replica#submit}, for all groups of a {@link
+     * ReplicaNode}.
+     */
     public static final int HOSTED_SUBMIT = REPAIR + 3;
 
     /**

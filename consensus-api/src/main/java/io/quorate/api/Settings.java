@@ -97,7 +97,7 @@ public final class Settings {
         return Duration.ofMillis(scalar(key));
     }
 
-    /** A number of bytes. */
+    /** The value of a size setting, in bytes. */
     public long size(String key) {
         return scalar(key);
     }

@@ -101,7 +101,7 @@ public interface SnapshotStore {
     /** A snapshot that stays readable for a transfer. Any thread may call its methods. */
     interface Held extends Closeable {
 
-        /** Like {@link SnapshotStore#read}. */
+        /** Reads a chunk of the held snapshot, like {@link SnapshotStore#read}. */
         Bytes read(long offset, int bytesMax) throws IOException;
 
         /** Lets the store delete the snapshot if it was replaced. A second call does nothing. */

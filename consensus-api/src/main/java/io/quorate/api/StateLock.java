@@ -47,8 +47,8 @@ final class StateLock {
     }
 
     /**
-     * Runs the queued queries if the state is not in use. Their futures complete after the permit
-     * is released, so callbacks may queue further queries.
+     * Runs the queued queries if the state is not in use. Their futures complete after the lock is
+     * released, so callbacks may queue further queries.
      */
     private void runQueries() {
         // A thread that is waiting in lock() has priority. It runs the remaining queries when it

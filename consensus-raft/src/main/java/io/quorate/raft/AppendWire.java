@@ -103,7 +103,10 @@ final class AppendWire {
 
     // ---- decoding ----
 
-    /** Whether an envelope contains, after its version, this message and nothing else. */
+    /**
+     * Whether {@code envelope}, from {@code start} on, contains an {@code AppendEntries} and
+     * nothing else.
+     */
     static boolean isAppend(byte[] envelope, int start) throws IOException {
         if (start == envelope.length || envelope[start] != BODY_TAG) {
             return false;

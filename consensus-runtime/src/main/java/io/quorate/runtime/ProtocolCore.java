@@ -82,7 +82,7 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
     default void dropCache() {}
 
     /**
-     * Releases the records that the snapshot contains, including those that are usually kept for
+     * Releases the log records that the snapshot covers, including those that are usually kept for
      * lagging peers. Called when the node's log exceeds its budget.
      */
     default void dropTail(Effects<M> effects) {}

@@ -18,7 +18,7 @@ public final class KvErrorCode {
     /** The key is empty or too large. */
     public static final String INVALID_KEY = "INVALID_KEY";
 
-    /** Any other part of the request is invalid, or is too large. */
+    /** A part of the request other than its key or column family is invalid, or is too large. */
     public static final String INVALID_OPERATION = "INVALID_OPERATION";
 
     /** The node, or its consensus engine, does not support the requested feature. */
@@ -27,10 +27,10 @@ public final class KvErrorCode {
     /** Data that a transaction read was written again after the transaction's read version. */
     public static final String CONFLICT = "CONFLICT";
 
-    /** The node no longer keeps the version. */
+    /** The requested version is so old that the node does not keep it. */
     public static final String TOO_OLD = "TOO_OLD";
 
-    /** The version does not exist yet. */
+    /** The requested version does not exist yet. */
     public static final String VERSION_AHEAD = "VERSION_AHEAD";
 
     /** The session has expired or was ended. */

@@ -11,7 +11,7 @@ public final class PaxosParts {
 
     private PaxosParts() {}
 
-    /** The type of its messages is internal to the engine. */
+    /** Creates the parts. The message type is a wildcard, since it is internal to the engine. */
     public static Parts<?> parts() {
         Settings settings = Settings.defaults(new PaxosEngineProvider());
         PaxosConfig config =

@@ -127,7 +127,10 @@ final class PaxosSimulation {
         return seed % 2 == 0 ? options.withLeases() : options;
     }
 
-    /** Adds an operator to the worlds of two seeds in three. */
+    /**
+     * Adds a simulated operator, who changes members and transfers leadership, for two seeds in
+     * three.
+     */
     static SimOptions operated(SimOptions options, long seed) {
         return seed % 3 == 0 ? options : options.withOperator();
     }

@@ -75,15 +75,18 @@ public class QuorateAutoConfiguration {
         return replica.typed(state);
     }
 
-    /** Excludes elections from lazy initialization, so that they run even if no bean uses them. */
+    /**
+     * Excludes {@link Election} beans from lazy initialization, so that they run even if no bean
+     * uses them.
+     */
     @Bean
     static LazyInitializationExcludeFilter quorateEagerElections() {
         return LazyInitializationExcludeFilter.forBeanTypes(Election.class);
     }
 
     /**
-     * Closes the elections as soon as the shutdown begins. This transfers leadership without
-     * waiting for the web server, which may take long to finish its requests.
+     * Closes the {@link Election} beans as soon as the shutdown begins. This transfers leadership
+     * without waiting for the web server, which may take long to finish its requests.
      */
     @Bean
     ApplicationListener<ContextClosedEvent> quorateElectionCloser(ApplicationContext context) {

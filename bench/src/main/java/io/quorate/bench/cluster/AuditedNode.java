@@ -10,6 +10,9 @@ public interface AuditedNode extends ClusterNode {
 
     Digest digest();
 
-    /** Passes the number of each write that this node stores, once for each copy of the write. */
+    /**
+     * Passes the number of each write that this node stores to {@code consumer}. A write that is
+     * stored twice is passed twice.
+     */
     void readWrites(LongConsumer consumer);
 }

@@ -25,7 +25,7 @@ public record ServerNode(NodeId id, ChildJvm jvm, KvClient client) implements Au
     private static final int PAGE_ENTRIES = 1_000;
     private static final int VALUE_BYTES = 100;
 
-    /** The value of a numbered write. Its key begins with the number, too. */
+    /** The value of a numbered write. Like the write's key, it begins with the number. */
     public static Bytes value(long number) {
         return Bytes.wrap(ByteBuffer.allocate(VALUE_BYTES).putLong(number).array());
     }

@@ -58,7 +58,7 @@ public final class Checks {
         require(stretch.toMillis() >= 1, "--seconds must be more than 0");
     }
 
-    /** Checks the options of a comparison over rounds. */
+    /** Checks the options of a benchmark that measures each case in several rounds. */
     public static void rounds(Duration stretch, int rounds, double confidence) {
         stretch(stretch);
         inRange("--rounds", rounds, 1, ROUNDS_MAX);

@@ -10,7 +10,7 @@ public final class Durations {
 
     private Durations() {}
 
-    /** Seconds, from 0 up to a day. */
+    /** Converts a number of seconds, from 0 up to a day. */
     public static final class Seconds implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
@@ -23,7 +23,7 @@ public final class Durations {
         }
     }
 
-    /** Milliseconds. */
+    /** Converts a number of milliseconds. */
     public static final class Millis implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {

@@ -122,7 +122,10 @@ final class CounterBenchmark {
                 .handle((result, failure) -> failure == null ? Outcome.DONE : failed(failure));
     }
 
-    /** Any failure other than a refusal or an unknown outcome is a bug, and aborts the load. */
+    /**
+     * The outcome of a failed increment. Any failure other than a refusal or an unknown outcome is
+     * a bug, and aborts the load.
+     */
     private Outcome failed(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof KvClientException) {
@@ -144,7 +147,7 @@ final class CounterBenchmark {
         return value.map(bytes -> bytes.asByteBuffer().getLong()).orElse(0L);
     }
 
-    /** Returns whether the killed node was the leader. */
+    /** Kills and restarts one node, and returns whether it was the leader. */
     private boolean killAndRestart(Load load, int round, int rounds)
             throws IOException, InterruptedException {
         awaitIncrements(load);

@@ -54,7 +54,10 @@ final class FailoverReportText {
                 Figures.number(times.max()));
     }
 
-    /** Adds the time to the first write as a multiple of one bound of the election timeout. */
+    /**
+     * Adds a row with the time to the first write, as a multiple of {@code timeout}: the lower or
+     * upper bound of the election timeout.
+     */
     private static void relativeRow(
             Table table, Summary summary, String bound, @Nullable Duration timeout) {
         if (timeout != null) {

@@ -40,8 +40,8 @@ public final class FrameClient {
     }
 
     /**
-     * Sends a request at once, and parses the {@link FrameServer#json} of its response. Fails if
-     * the child does not answer.
+     * Sends a request at once, and parses its JSON response (see {@link FrameServer#json}). Fails
+     * if the child JVM does not answer.
      */
     public <T> CompletableFuture<T> ask(byte kind, Bytes content, Class<T> type) {
         try {

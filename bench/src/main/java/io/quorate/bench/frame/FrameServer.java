@@ -58,7 +58,7 @@ public final class FrameServer {
             Threads.start("bench-responses", () -> writeResponses(writer));
             Frame.readAll(socket.getInputStream(), this::receive, () -> {});
         } catch (IOException e) {
-            // The parent has disconnected.
+            // The parent process has disconnected.
         }
     }
 
@@ -88,7 +88,7 @@ public final class FrameServer {
                 ready.clear();
             }
         } catch (IOException | InterruptedException e) {
-            // The parent has disconnected.
+            // The parent process has disconnected.
         }
     }
 

@@ -43,7 +43,7 @@ final class GroupWrites {
         this.acknowledged = Stream.generate(BitSet::new).limit(options.groups).toList();
     }
 
-    /** Buffers a write until the node is flushed. */
+    /** Sends a group's next numbered write. It stays buffered until {@code node} is flushed. */
     CompletableFuture<Outcome> write(ChildNode node, int group) {
         int number = next.getAndIncrement(group);
         return node.write(group, number, bytes)

@@ -36,7 +36,10 @@ public final class NodeMain {
     /** Submits a write; the content is the group's number, and then the command. */
     static final byte WRITE = 1;
 
-    /** Asks for the {@link NumberSet.Contents} of the group whose number is the content. */
+    /**
+     * Asks for the {@link NumberSet.Contents} of a group; the request's content is the group's
+     * number.
+     */
     static final byte CONTENTS = 2;
 
     /** Asks for the {@link Status}. */

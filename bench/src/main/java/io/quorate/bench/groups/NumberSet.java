@@ -26,7 +26,7 @@ final class NumberSet implements StateMachine {
      * @param repeated how many writes were applied more than once
      */
     record Contents(int end, List<Integer> missing, long repeated) {
-        /** How many of these numbers the set lacks. */
+        /** The count of {@code acknowledged} numbers that the set lacks. */
         long countLost(BitSet acknowledged) {
             return missing.stream().filter(acknowledged::get).count()
                     + acknowledged.get(end, Math.max(end, acknowledged.length())).cardinality();

@@ -77,7 +77,7 @@ public final class Load implements AutoCloseable {
             this.slot = slot;
         }
 
-        /** The number of the slot, from 0 up. */
+        /** The index of this reusable call among those of the load, from 0 up. */
         public int slot() {
             return slot;
         }

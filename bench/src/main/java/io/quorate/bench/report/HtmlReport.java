@@ -31,8 +31,8 @@ public final class HtmlReport {
     private HtmlReport() {}
 
     /**
-     * The data that the page's scripts read. They show a ratio up to {@code negligible} as no
-     * difference.
+     * The data that the page's scripts read. The scripts show two measurements as not different if
+     * their ratio is at most {@code negligible}.
      */
     private record Content(String kind, Object result, double negligible) {}
 

@@ -20,7 +20,7 @@ record Keys(int count, Distribution distribution) {
      */
     private static final int DEFAULT_BYTES_MAX = 256 << 20;
 
-    /** One minus the Zipfian exponent, which is 0.99 as in YCSB. */
+    /** The value 1 - s, where s is the Zipfian exponent: 0.99, as in YCSB. */
     private static final double FLATNESS = 0.01;
 
     /** How often each key is used. */

@@ -27,7 +27,7 @@ final class RisingLoad {
      */
     private static final double GAIN_MIN = 1.1;
 
-    /** An open loop must achieve this share of its rate. */
+    /** An open-loop step must achieve this fraction of its target rate. */
     private static final double RATE_SHARE_MIN = 0.95;
 
     /** The longest warm-up of each operation. */

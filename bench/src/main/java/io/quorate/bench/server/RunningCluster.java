@@ -65,7 +65,12 @@ final class RunningCluster {
             COLUMN_FAMILY_PREFIX + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
     private final List<ClusterReport.Conclusion> conclusions = new ArrayList<>();
 
-    /** {@code clusterOptions} names this cluster in the commands that messages suggest. */
+    /**
+     * Creates the benchmark.
+     *
+     * @param clusterOptions the command-line options that select this cluster, for use in the
+     *     commands that messages suggest
+     */
     RunningCluster(
             KvClientConfig config,
             String clusterOptions,
@@ -109,7 +114,7 @@ final class RunningCluster {
             KvClient cleaner = connect(shortConfig, closer);
             closer.register(() -> dropColumnFamily(cleaner));
             createColumnFamily(client);
-            // Measured before the load, which slows everything down.
+            // Measure the network's round trips first, since the load would slow them down.
             double networkMicros = (pingNanos(client) + quorumRoundTripNanos(any)) / 1e3;
             KeyValueTargets targets =
                     new KeyValueTargets(
@@ -163,7 +168,8 @@ final class RunningCluster {
                                 + removalHint(name));
             }
         }
-        // Printed before anything is created, since the process may be killed at any time.
+        // Print how to remove the column family before creating it, since this process may be
+        // killed at any time.
         progress.accept(
                 "writes to the column family "
                         + columnFamily

@@ -224,8 +224,8 @@ final class ServerOptions extends ClusterOptions {
     }
 
     /**
-     * The closed-loop ramp and the open-loop ramp of puts. On a running cluster, each begins with
-     * one operation in flight.
+     * Two series of put workloads of rising intensity: a closed-loop one and an open-loop one. On a
+     * running cluster, each begins with one operation in flight.
      */
     private List<List<Workload>> rampsOfPuts(int size) {
         List<Workload> first = endpoints.isEmpty() ? List.of() : List.of(Workload.closed(size, 1));

@@ -13,7 +13,8 @@ public final class Interleaving {
     private Interleaving() {}
 
     /**
-     * Shuffles the cases with the round as the seed, so that no case always follows the same one.
+     * Shuffles the benchmark cases, seeded with the round's number, so that no case always has the
+     * same predecessor.
      */
     public static <T> List<T> of(List<T> cases, int round) {
         List<T> order = new ArrayList<>(cases);

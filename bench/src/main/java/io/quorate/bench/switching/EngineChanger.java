@@ -46,10 +46,11 @@ final class EngineChanger {
     }
 
     /**
-     * Changes to the engine of a generation. Returns when all nodes run and have completed the
-     * change.
+     * Changes the cluster's engine to the one planned for {@code generation}. Returns when all
+     * nodes are running and have completed the change.
      *
-     * @throws IllegalStateException if the request fails without a kill, or too often after one
+     * @throws IllegalStateException if the request fails although no node was killed, or fails too
+     *     often after a node was killed
      */
     Change change(int generation) throws IOException, InterruptedException {
         String engine = options.engine(generation);
@@ -110,7 +111,7 @@ final class EngineChanger {
         }
     }
 
-    /** Whether a node runs the generation's engine, with no step of the change left. */
+    /** Whether a node has finished the engine change that leads to {@code generation}. */
     private boolean hasCompleted(ServerNode node, int generation) {
         if (!node.jvm().checkRunning()) {
             return false;

@@ -26,7 +26,8 @@ record EngineComparison(String figure, double first, double second, @Nullable Ra
     static final double CONFIDENCE = 0.99;
 
     /**
-     * Compares throughput and latency of two or more stretches, in which the engines take turns.
+     * Compares throughput and latency over two or more periods ({@link StretchSample}s), in which
+     * the engines take turns.
      */
     static List<EngineComparison> of(List<StretchSample> stretches) {
         return List.of(

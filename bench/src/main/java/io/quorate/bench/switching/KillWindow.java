@@ -12,7 +12,10 @@ record KillWindow(long nanos) {
 
     private static final long NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** The window for the next change, given the phase in which the last kill fell. */
+    /**
+     * The window for the next engine change, given the phase of the change in which the last kill
+     * fell: longer if the request was still unanswered, otherwise shorter.
+     */
     KillWindow after(ChangeSample.Phase phase) {
         double factor =
                 switch (phase) {

@@ -11,9 +11,10 @@ record SwitchReport(Machine machine, SwitchOptions options, List<Run> runs) {
     /**
      * The results of one cluster.
      *
-     * @param killsUnderWay the kills that happened while a change was in progress
+     * @param killsUnderWay the kills that happened while a change of engine was in progress
      * @param failures some of the reasons why writes failed
-     * @param stretches the stretch before the first change, and the one after each change
+     * @param stretches the measurements of the period before the first change, and of the period
+     *     after each change
      * @param served the timeline: the number of acknowledged writes in each bucket of 10 ms
      */
     record Run(

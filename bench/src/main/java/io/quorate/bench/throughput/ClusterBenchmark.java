@@ -33,7 +33,10 @@ public final class ClusterBenchmark {
     /** How many throughput readings of 250 ms the warm-up compares, if the JVM is already warm. */
     private static final int WARM_JVM_WINDOW = 4;
 
-    /** A new JVM speeds up slowly and for a long time, so it needs a longer window. */
+    /**
+     * How many throughput readings the warm-up compares in a new JVM, which speeds up slowly and
+     * for a long time.
+     */
     private static final int NEW_JVM_WINDOW = 12;
 
     private static final double ESTIMATED_START_SECONDS = 1;

@@ -9,7 +9,10 @@ public final class ClusterReportText {
 
     private ClusterReportText() {}
 
-    /** Prints the report, and returns whether it is good. */
+    /**
+     * Prints the report, and returns whether the benchmark passed; see {@link
+     * ClusterReport#isGood}.
+     */
     public static boolean print(ClusterReport report, PrintWriter out) {
         printFigures(report, out);
         printFailures(report, out);

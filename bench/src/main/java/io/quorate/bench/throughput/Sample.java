@@ -37,7 +37,7 @@ public record Sample(
         0, 10, 25, 50, 75, 90, 95, 97.5, 99, 99.5, 99.75, 99.9, 99.95, 99.99, 100
     };
 
-    /** A combination under a workload. */
+    /** What is measured: one combination of engine, transport and storage, under one workload. */
     public record Case(Combination combination, Workload workload) {
         @Override
         public String toString() {

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Summarizes and compares samples. They must be in the order in which they were taken, because the
- * samples of two cases are paired by position, that is, by round and start.
+ * Summarizes and compares samples. They must be in the order in which they were taken, because a
+ * comparison pairs the n-th samples of two cases, which come from the same round and the same
+ * cluster start within it.
  */
 record SampleAnalysis(List<Sample> samples, List<Breakdown> breakdowns, double confidence) {
 

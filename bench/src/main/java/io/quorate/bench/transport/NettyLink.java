@@ -46,7 +46,8 @@ final class NettyLink implements EchoLink {
     private volatile int batch = 1;
 
     /**
-     * Connects to an echo in the child, as soon as that listens. Payloads have {@code size} bytes.
+     * Connects to the echo server in the child JVM, as soon as that server listens. Payloads have
+     * {@code size} bytes.
      */
     NettyLink(int port, int size, boolean framed, ChildJvm child, Closer closer)
             throws InterruptedException {
@@ -115,7 +116,8 @@ final class NettyLink implements EchoLink {
     }
 
     /**
-     * The buffer is sent many times, so Netty must not release it; the garbage collector frees it.
+     * Encodes a batch. The buffer is sent many times, so Netty must not release it; the garbage
+     * collector frees it.
      */
     private ByteBuf encodeBatch(int slot) {
         int header = framed ? PayloadDecoder.HEADER_BYTES : 0;

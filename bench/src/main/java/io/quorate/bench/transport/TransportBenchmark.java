@@ -44,8 +44,8 @@ final class TransportBenchmark {
     /**
      * Runs the benchmark; call it once.
      *
-     * @throws IllegalStateException if the child does not start, or a transport does not connect or
-     *     loses envelopes
+     * @throws IllegalStateException if the child JVM does not start, or a transport does not
+     *     connect or loses envelopes
      */
     TransportReport run() throws IOException, InterruptedException {
         Machine machine = Machine.now(progress);
@@ -75,7 +75,7 @@ final class TransportBenchmark {
         }
     }
 
-    /** Starts the child and all links, and waits until each link echoes. */
+    /** Starts the child JVM and a link over each transport, and waits for an echo on each link. */
     private ChildJvm connect(Closer closer) throws IOException, InterruptedException {
         List<Integer> ports = UnusedPorts.find(NettyEcho.NAMES.size() + options.transports.size());
         List<String> arguments =

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.IntConsumer;
 
-/** An {@link EchoLink} over a transport. The first four bytes of each payload are its slot. */
+/**
+ * An {@link EchoLink} over a transport. The first four bytes of each payload hold a slot number,
+ * which identifies the payload's batch among those in flight.
+ */
 final class TransportLink implements EchoLink {
 
     private static final ClusterId CLUSTER = new ClusterId("bench");

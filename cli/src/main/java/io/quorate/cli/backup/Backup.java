@@ -124,7 +124,8 @@ public final class Backup {
                     new KvContents.Visitor() {
                         @Override
                         public void columnFamily(String name) {
-                            // Nothing to do: KvSnapshotFormat.read checks their order itself.
+                            // Nothing to do: KvSnapshotFormat.read checks the order of the families
+                            // itself.
                         }
 
                         @Override

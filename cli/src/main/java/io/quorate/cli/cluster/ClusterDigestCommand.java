@@ -27,7 +27,10 @@ final class ClusterDigestCommand extends ClusterCommand {
 
     private static final int ATTEMPTS_MAX = 5;
 
-    /** The full digest would make a row wider than 80 columns. */
+    /**
+     * How many hex digits of a digest are shown in a terminal. The full digest would make a row
+     * wider than 80 columns.
+     */
     private static final int TERMINAL_DIGITS = 32;
 
     @Override
@@ -39,7 +42,8 @@ final class ClusterDigestCommand extends ClusterCommand {
                         && endpoints().isTimeLeft();
                 attempts++) {
             NodeReplies later = NodeReplies.ask(endpoints().config(), true);
-            // Keep the earlier replies if the remaining time was too short for some nodes.
+            // Keep the earlier replies if fewer nodes answered this time, as when the timeout was
+            // nearly used up.
             nodes = later.replies().size() < nodes.replies().size() ? nodes : later;
         }
         Verdict verdict = verdict(nodes);

@@ -24,8 +24,9 @@ import java.util.function.Supplier;
 final class StatusRound implements AutoCloseable {
 
     /**
-     * If some nodes fail and the round takes longer than this, the replies of the others may be
-     * stale, so they are requested again. This is also the timeout of that second request.
+     * If some nodes fail and collecting the statuses takes longer than this, the replies of the
+     * others may be stale, so they are requested again. This is also the timeout of that second
+     * request.
      */
     private static final Duration FRESH = Duration.ofSeconds(1);
 

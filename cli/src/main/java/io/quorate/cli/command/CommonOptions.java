@@ -27,7 +27,10 @@ final class CommonOptions {
         JSON
     }
 
-    /** Adds the options to a command and its subcommands, except where these names are taken. */
+    /**
+     * Adds the common options to a command and its subcommands, except where a command already has
+     * an option of the same name.
+     */
     static void addTo(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         // A subcommand that is a method must declare --help and --version itself, since picocli

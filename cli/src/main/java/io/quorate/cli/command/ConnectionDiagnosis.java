@@ -84,10 +84,10 @@ final class ConnectionDiagnosis {
     }
 
     /**
-     * What the user can do about the first cause.
+     * What the user can do about the first {@link Cause} found, in the order of that enum.
      *
      * @param startable whether {@code quorate up} can start the cluster
-     * @param again the options that select the cluster in another command
+     * @param again the options that select the same cluster, to append to a suggested command
      */
     String advice(boolean startable, String again) {
         return switch (endpoints.keySet().iterator().next()) {

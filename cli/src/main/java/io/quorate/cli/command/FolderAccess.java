@@ -161,7 +161,10 @@ final class FolderAccess {
         return endpoints;
     }
 
-    /** The trusted authorities, if its nodes serve clients over TLS. */
+    /**
+     * The certificate authorities that a client must trust; empty if the cluster's nodes serve
+     * clients without TLS.
+     */
     Optional<KvTls> tls() {
         Optional<Path> trust =
                 Optional.of(value("server.tls_trust"))

@@ -6,7 +6,10 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Finds the options that a command inherits from its group, and does not {@linkplain Uses use}. */
+/**
+ * Finds the options that a command inherits from its parent command, but does not {@linkplain Uses
+ * use}.
+ */
 final class InheritedOptions {
 
     private InheritedOptions() {}

@@ -111,7 +111,10 @@ public final class StandardOutput extends PrintWriter {
             void run() throws IOException;
         }
 
-        /** Writes nothing after a failure, since the output would have a gap. */
+        /**
+         * Runs a write and records its failure. Does nothing after an earlier failure, since the
+         * output would have a gap.
+         */
         private void attempt(Attempt attempt) throws IOException {
             if (failure != null) {
                 return;

@@ -71,12 +71,12 @@ public final class TargetCluster {
                 : new TargetCluster(listed, folder.map(FolderAccess::of), protocol);
     }
 
-    /** The addresses at which its nodes serve clients. */
+    /** The addresses at which the cluster's nodes serve clients. */
     public List<String> endpoints() {
         return endpoints;
     }
 
-    /** Its folder, with certificates and tokens; empty if only its endpoints are known. */
+    /** The cluster's folder, with certificates and tokens; empty if only endpoints are known. */
     Optional<FolderAccess> folder() {
         return folder;
     }
@@ -86,7 +86,7 @@ public final class TargetCluster {
         return !endpointsListed;
     }
 
-    /** The folder that supplied its endpoints; empty if the user listed them. */
+    /** The folder that supplied the cluster's endpoints; empty if the user listed them. */
     public Optional<ClusterFolder> ownFolder() {
         return folder.filter(found -> isStartable()).map(found -> new ClusterFolder(found.path()));
     }

@@ -17,12 +17,18 @@ public final class TypedName {
 
     private TypedName() {}
 
-    /** The name, which the launcher script passes in a system property. */
+    /**
+     * The name under which this program was invoked. The launcher script passes it in a system
+     * property.
+     */
     public static String get() {
         return System.getProperty("quorate.command", NAME);
     }
 
-    /** Rewrites the commands in a text to use this name, so that they can be copied. */
+    /**
+     * Replaces {@code quorate} in the command lines within {@code text} by the name that the user
+     * typed, so that they can be copied and run.
+     */
     public static String in(String text) {
         return get().equals(NAME)
                 ? text

@@ -44,7 +44,9 @@ final class WritesLoad implements Load {
         return Bytes.utf8(String.format("key-%08d-%d", op, seed));
     }
 
-    /** A value that only this key has. */
+    /**
+     * The value for operation number {@code op}, which differs from that of every other operation.
+     */
     private Bytes value(int op) {
         SplittableRandom random = new SplittableRandom(seed * 31 + op);
         byte[] bytes = new byte[VALUE_BYTES];

@@ -32,7 +32,10 @@ final class ExportDeadlines {
     private final KvClient client;
     private final Map<Place, Long> deadlines = new HashMap<>();
 
-    /** The keys that were written after the version that the user has chosen. */
+    /**
+     * The keys that were written after the version that the user has chosen to export, so that
+     * their deadlines at that version are unknown.
+     */
     private final Set<Place> uncertain = new HashSet<>();
 
     private long version;
@@ -41,7 +44,7 @@ final class ExportDeadlines {
         this.client = client;
     }
 
-    /** No deadlines, for a node that cannot list them. */
+    /** Creates an instance without deadlines, for an export from a node that cannot list them. */
     static ExportDeadlines none(KvClient client, OptionalLong at) {
         ExportDeadlines none = new ExportDeadlines(client);
         none.version = at.orElseGet(() -> client.readVersion(ReadMode.LINEARIZABLE).join());

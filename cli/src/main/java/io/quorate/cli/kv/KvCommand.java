@@ -11,6 +11,6 @@ abstract class KvCommand implements Callable<Integer> {
     static final String FAMILY = "--cf";
     static final String HEX = "--hex";
 
-    /** Set by picocli. */
+    /** The parent command, which picocli sets. */
     @ParentCommand KvCommandGroup kv = new KvCommandGroup();
 }

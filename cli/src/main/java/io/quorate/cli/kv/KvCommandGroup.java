@@ -123,7 +123,10 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         return hex;
     }
 
-    /** Opens the connection of a shell. Checks the cluster's name, since the shell may write. */
+    /**
+     * Opens the connection of a shell. Checks that the nodes belong to the expected cluster, since
+     * the shell may write.
+     */
     KvClient connectShell() {
         KvClient client = endpoints.connect();
         try {

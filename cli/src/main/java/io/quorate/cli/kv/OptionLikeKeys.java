@@ -49,7 +49,8 @@ public final class OptionLikeKeys {
         if (end > words.length || mayBeMistake(spec, words, at)) {
             return words;
         }
-        // If an unset shell variable left out an argument, the next option must not take its place.
+        // An option of the command stands where a key or value belongs, perhaps because an unset
+        // shell variable left out an argument. Do not take that option for the key or value.
         if (Arrays.stream(words, at, end).anyMatch(word -> isSetting(spec, word))) {
             return words;
         }

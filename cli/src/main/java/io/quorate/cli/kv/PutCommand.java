@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class PutCommand extends KvCommand {
 
-    /** Larger than any request that a server accepts. */
+    /** The limit for reading a value: larger than any request that a server accepts. */
     private static final int BYTES_MAX = 64 << 20;
 
     @Parameters(index = "0", paramLabel = "KEY")

@@ -121,7 +121,10 @@ final class Shell implements AutoCloseable {
         }
     }
 
-    /** Reports empty input as an error: the previous command in the pipeline may have failed. */
+    /**
+     * Reports empty input as an error, since the program that pipes its output into this one may
+     * have failed.
+     */
     private int empty() {
         return refuse("the input has no command");
     }

@@ -40,7 +40,10 @@ final class TextLines {
                 new BufferedReader(new InputStreamReader(all, encoding.newDecoder())), encoding);
     }
 
-    /** UTF-16 starts with a byte order mark, or with an ASCII character of which one byte is 0. */
+    /**
+     * Detects the encoding from the first two bytes. UTF-16 starts with a byte order mark, or with
+     * an ASCII character of which one byte is 0.
+     */
     private static Charset encoding(int first, int second) {
         if (first == 0 || (first == 0xFE && second == 0xFF)) {
             return StandardCharsets.UTF_16BE;

@@ -135,6 +135,8 @@ final class PidFile {
     }
 
     /**
+     * Whether a process belongs to this cluster folder, judging by its log file or its config.
+     *
      * @param output the link in the proc file system to the standard output of the process
      */
     private boolean isOfOurFolder(Path output, List<String> arguments) {

@@ -82,7 +82,10 @@ public final class Renewal {
                                                 .equals(first(next.resolve(file.getFileName()))));
     }
 
-    /** Creates the new files unless they exist, and adds their authority to the trusted ones. */
+    /**
+     * Creates a new certificate authority and new node certificates, unless they are already
+     * prepared, and adds that authority to the trusted ones.
+     */
     public void prepare(String cluster, Duration validity) throws IOException {
         if (!isPrepared()) {
             deleteNext();

@@ -103,10 +103,10 @@ public final class ClockReadings {
     }
 
     /**
-     * The median of all known clocks; for an even number of clocks, the lower median. For this
-     * node's clock it uses {@link #ownOffset}, so a later jump of the wall clock has no effect. It
-     * uses the current wall clock instead only if exactly one other clock is known, and agrees with
-     * it.
+     * The median of all known clocks; for an even number of clocks, the lower median. This node's
+     * clock is derived from {@link #ownOffset}, so a later jump of its wall clock has no effect.
+     * Exception: if exactly one other clock is known and agrees with this node's current wall
+     * clock, that current reading is used.
      */
     long agreedMillis() {
         return median(isConfirmed() ? currentOffset() : ownOffset) + monotonicMillis();

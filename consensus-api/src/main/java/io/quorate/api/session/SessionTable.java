@@ -248,7 +248,10 @@ public final class SessionTable {
         return sequence > session.acknowledged() && sequence - session.acknowledged() <= windowSize;
     }
 
-    /** Records the outcome of a command that has run, or a stored outcome. */
+    /**
+     * Records an outcome: that of a command that has just run, or one that is being loaded from
+     * storage.
+     */
     public void addOutcome(long id, long sequence, Bytes outcome) {
         Session session = find(id);
         if (session == null) {

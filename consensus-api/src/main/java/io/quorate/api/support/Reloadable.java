@@ -31,7 +31,7 @@ public final class Reloadable<T> implements Supplier<T> {
         UNCHANGED,
         /** The files have changed, and the value was reloaded from them. */
         LOADED,
-        /** The files have a new {@link #problem}. */
+        /** The changed files cannot be used, for a new reason that {@link #problem} returns. */
         REFUSED
     }
 
@@ -82,7 +82,7 @@ public final class Reloadable<T> implements Supplier<T> {
         try {
             T read = next.apply(value);
             if (!state().equals(now)) {
-                // The files are being written, so the next reload reads them again.
+                // The files changed while they were being read. The next reload reads them again.
                 return Outcome.UNCHANGED;
             }
             value = read;

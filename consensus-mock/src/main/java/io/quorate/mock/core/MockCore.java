@@ -209,8 +209,8 @@ public final class MockCore implements PlainCore<MockMessage> {
 
     private AppendReply onAppend(NodeId from, Append append, Effects<MockMessage> effects) {
         if (append.epoch() < log.epoch()) {
-            // Reply with round 0: by now the sender may lead the current epoch, and must not count
-            // a round of its earlier epoch.
+            // Do not echo the append's round number: by now the sender may lead the current epoch,
+            // and must not take this reply as a confirmation of its new leadership.
             return new AppendReply(log.epoch(), false, log.lastPosition() + 1, 0);
         }
         if (!from.equals(leaderId)) {

@@ -56,7 +56,7 @@ final class Acceptor implements Records.Replay {
 
     // ---- recovery ----
 
-    /** Called before the replay, so that it does not cache the values that the snapshot covers. */
+    /** Call before the replay, which then does not cache the values that the snapshot covers. */
     void restored(long snapshot) {
         slots.decidedUpTo(snapshot);
     }
@@ -275,8 +275,8 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Whether a value exceeds this node's capacity. A value that fills a hole is always taken,
-     * since all slots above wait for it.
+     * Whether accepting {@code item} would exceed this node's capacity. A value that fills a gap
+     * between slots never does, since all slots above wait for it.
      */
     private boolean exceedsCapacity(Item item) {
         return item.slot() > slots.newest() && (isFull() || isDiskBehind());
@@ -465,7 +465,7 @@ final class Acceptor implements Records.Replay {
         checkpointBytes = slots.decidedBytes();
     }
 
-    /** Releases the records that no slot needs, and that the checkpoint replaces. */
+    /** Releases the log records that precede the last checkpoint record and that no slot needs. */
     void release(Effects<PaxosMessage> effects) {
         long needed = slots.oldestLsn(checkpointLsn);
         check(

@@ -21,7 +21,8 @@ final class Broadcast {
     private long announced;
 
     /**
-     * @param base the slots up to this one are not proposed in this ballot
+     * @param base the last slot that the leader does not propose in this ballot; its proposals
+     *     begin after it
      */
     Broadcast(long ballot, long base, int batchBytes, Peers peers) {
         this.ballot = ballot;

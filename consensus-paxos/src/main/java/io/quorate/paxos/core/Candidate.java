@@ -70,8 +70,8 @@ final class Candidate {
     private int syncTicks;
 
     /**
-     * How often the missing values were requested again. It selects which of the nodes that have a
-     * value is asked, so that each retry goes to the next one.
+     * How many times the missing values were requested again. This count selects which of the nodes
+     * that have a value is asked, so that each retry goes to the next node.
      */
     private int fetchTicks;
 
@@ -142,16 +142,18 @@ final class Candidate {
         syncTicks++;
     }
 
-    /** Whether no part of a promise and no value has arrived for too long. */
+    /**
+     * Whether too much time has passed since a part of a promise or a fetched value last arrived.
+     */
     boolean isTimedOut(long timeoutTicks) {
         return ticks - progressTick
                 > timeoutTicks + Math.min(syncTicks, SYNC_TIMEOUTS_MAX * timeoutTicks);
     }
 
     /**
-     * Sends each voter a {@link Prepare} for the next part of its report. If no part is needed from
-     * a voter, the request is for an empty part, and only shows the voter that this attempt is
-     * still running.
+     * Sends each voter a {@link Prepare} that requests the next part of its promise, which reports
+     * its slots. If nothing more is needed from a voter, the {@code Prepare} requests an empty
+     * part, and only shows the voter that phase 1 is still running.
      */
     void sendPrepare(boolean onceDurable, Effects<PaxosMessage> effects) {
         expected.forEach(
@@ -251,7 +253,7 @@ final class Candidate {
         return base;
     }
 
-    /** Adds values that were fetched from a voter, and returns whether any was missing. */
+    /** Adds values that were fetched from a voter, and returns whether any of them is new. */
     boolean add(List<Item> items) {
         int before = fetched.size();
         for (Item item : items) {
@@ -268,8 +270,8 @@ final class Candidate {
     }
 
     boolean hasAllValues(Acceptor acceptor) {
-        // The second search starts from the beginning, since this node's own values may have been
-        // evicted from memory after an earlier call.
+        // Search twice: first from where the last search stopped, then from the beginning, since
+        // values that this node had at an earlier call may have been evicted from memory.
         return !findMissing(searchFrom, acceptor) && !findMissing(0, acceptor);
     }
 
@@ -352,8 +354,8 @@ final class Candidate {
 
     /**
      * Whether the configuration reported in {@code slot} is proven not to be chosen, because a
-     * later leader has proposed in a higher slot. Had that leader found the configuration, it would
-     * have proposed nothing above it.
+     * leader with a higher ballot has proposed in a higher slot. Had that leader found the
+     * configuration in phase 1, it would have proposed nothing above {@code slot}.
      */
     private boolean wasSkipped(long slot) {
         Best best = reported.get(slot);

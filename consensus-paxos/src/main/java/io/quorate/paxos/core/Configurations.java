@@ -91,7 +91,10 @@ final class Configurations {
         return anyNew;
     }
 
-    /** As {@link #addMembers(Configuration)}, if the value is a configuration. */
+    /**
+     * If {@code value} is a configuration, records the addresses of its members. Returns whether
+     * any of them is new.
+     */
     boolean addMembers(long slot, @Nullable Value value) {
         return value != null
                 && value.kind() == Value.Kind.CONFIGURATION

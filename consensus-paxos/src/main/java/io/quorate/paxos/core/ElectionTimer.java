@@ -183,8 +183,8 @@ final class ElectionTimer {
 
     /**
      * Sends this node's decided position to the voters, with exponential back-off. A node that may
-     * not lead does this instead of starting an election, since it may be the only node that knows
-     * the newest configuration.
+     * not lead does this instead of starting an election: it may be the only node that knows the
+     * newest configuration, and the voters must find out that they are behind.
      */
     private void announcePosition(Effects<PaxosMessage> effects) {
         for (NodeId voter : node.configurations().current().quorums().voters()) {

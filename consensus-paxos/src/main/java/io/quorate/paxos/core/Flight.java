@@ -5,15 +5,18 @@ final class Flight {
 
     final Item item;
 
-    /** The voters that have durably accepted it, as a bit mask of {@link Quorums}. */
+    /** The voters that have durably accepted this proposal, as a bit mask of {@link Quorums}. */
     long acceptedBy;
 
     boolean chosen;
 
-    /** The tick at which it was last sent. */
+    /** The tick at which this proposal was last sent. */
     long sentAt;
 
-    /** The sequence number of the first message that carried it; 0 if it was not sent yet. */
+    /**
+     * The sequence number of the first message that carried this proposal; 0 if it was not sent
+     * yet.
+     */
     long seq;
 
     Flight(Item item, long now) {

@@ -188,8 +188,8 @@ final class Leadership {
     }
 
     /**
-     * Sends the newest configuration to the members that lack it, since they may not know which
-     * nodes to fetch it from.
+     * Sends the newest configuration to the members that lack it. Without it, they may not know the
+     * nodes from which they could fetch it.
      */
     void sendConfiguration(Acceptor acceptor, Effects<PaxosMessage> effects) {
         Configuration newest = chosenNext().orElse(configuration);

@@ -147,9 +147,9 @@ final class Learner {
     }
 
     /**
-     * The LSN that must be durable before the slot is handed to the state machine. For a
-     * configuration, this is the record that holds it, since a restart must find the configuration
-     * in the log until a snapshot contains it.
+     * The LSN that must be durable before the slot is handed to the state machine. If the slot
+     * holds a configuration, this is the LSN of the record with that value, since a restart must
+     * find the configuration in the log until a snapshot contains it.
      */
     private static long neededLsn(Slot slot) {
         boolean changesMembers =
@@ -233,7 +233,10 @@ final class Learner {
         return Math.max(decided, chosen);
     }
 
-    /** The last slot of the gap that begins at {@code first}. */
+    /**
+     * The last slot of the run of slots from {@code first} on that are decided elsewhere, but not
+     * yet marked as chosen at this node.
+     */
     long gapEnd(long first) {
         for (Slot slot : acceptor.slots().from(first)) {
             if (slot.chosen) {

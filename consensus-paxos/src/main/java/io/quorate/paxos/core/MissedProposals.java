@@ -26,7 +26,7 @@ final class MissedProposals {
     static final int REORDERING_MAX = 64;
 
     /**
-     * The sequence number of the message that last carried a slot, and how often the slot was
+     * The sequence number of the message that last carried a slot, and how many times the slot was
      * resent.
      */
     private record Missing(long seq, int times) {}

@@ -14,7 +14,7 @@ public final class NewGroup {
     /**
      * The initial content of each member's storage.
      *
-     * @param position the slot that the existing state counts as applied up to; the log starts
+     * @param position the last slot that counts as applied in the existing state; the log starts
      *     after it
      * @param quorum the kind of quorums, see {@link Quorums#of}
      */

@@ -49,7 +49,8 @@ public final class PaxosLogFormat implements LogFormat {
                             + position);
         }
         List<Bytes> records = valuesAfter(position, outlines);
-        // Dropped records may have held the promise, so save it in a checkpoint record.
+        // A dropped record may have held the highest promised ballot, so append a checkpoint record
+        // that preserves it.
         if (records.size() < outlines.size()) {
             records.add(
                     Records.checkpoint(
@@ -77,7 +78,10 @@ public final class PaxosLogFormat implements LogFormat {
                 .toList();
     }
 
-    /** The records with the last value of each slot after {@code position}. */
+    /**
+     * Reduces the records to the last value of each slot after {@code position}, and omits the
+     * records that have no value left.
+     */
     private static List<Bytes> valuesAfter(long position, List<Bytes> outlines) {
         List<Bytes> records = new ArrayList<>();
         Set<Long> slots = new HashSet<>();

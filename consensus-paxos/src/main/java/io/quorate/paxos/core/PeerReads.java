@@ -108,7 +108,8 @@ final class PeerReads {
         Iterator<Map.Entry<Long, PendingRead>> reads = quorumReads.entrySet().iterator();
         while (reads.hasNext()) {
             Map.Entry<Long, PendingRead> read = reads.next();
-            // Removing an entry of a TreeMap may overwrite it with the next one.
+            // Read key and value before the removal: TreeMap may reuse a removed entry object for
+            // the next entry.
             long id = read.getKey();
             PendingRead pending = read.getValue();
             if (pending.hasQuorum() && pending.newest <= decided) {

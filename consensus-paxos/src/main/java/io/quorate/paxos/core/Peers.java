@@ -95,19 +95,22 @@ final class Peers {
         return mask;
     }
 
-    /** The voters that replied within the last {@code ticks}, and this node. */
+    /** The bit mask of this node and of the voters that replied within the last {@code ticks}. */
     long inContact(Configuration configuration, long now, long ticks) {
         return mask(configuration, true, peer -> now - peer.lastContact <= ticks);
     }
 
-    /** The voters that have acknowledged message {@code seq} or a later one, and this node. */
+    /**
+     * The bit mask of this node and of the voters that have acknowledged message {@code seq} or a
+     * later one.
+     */
     long acknowledged(Configuration configuration, long seq) {
         return mask(configuration, true, peer -> peer.seq >= seq);
     }
 
     /**
-     * The voters that have acknowledged message {@code seq} or a later one with a lease promise,
-     * and this node.
+     * The bit mask of this node and of the voters that have acknowledged message {@code seq} or a
+     * later one with a lease promise.
      */
     long bound(Configuration configuration, long seq) {
         return mask(configuration, true, peer -> peer.boundSeq >= seq);
@@ -184,8 +187,9 @@ final class Peers {
     }
 
     /**
-     * Whether the new voters of {@code wanted} respond and know all slots up to {@code position},
-     * and enough of its voters respond for both kinds of quorums.
+     * Whether the voters that {@code wanted} adds respond and know all slots up to {@code position}
+     * to be decided, and the responding voters of {@code wanted} form both a prepare quorum and an
+     * accept quorum.
      */
     boolean areReady(
             Configuration current, Configuration wanted, long position, long now, long ticks) {

@@ -18,7 +18,7 @@ final class PreparePhase {
 
     /** The result of {@link #advance}. */
     enum Outcome {
-        /** Promises or values are missing, or there is no attempt. */
+        /** Phase 1 is not finished: promises or values are missing, or no attempt is running. */
         OPEN,
         /** A prepare quorum has promised, and no value is missing. */
         WON,
@@ -35,7 +35,7 @@ final class PreparePhase {
         this.node = node;
     }
 
-    /** The running attempt. */
+    /** The attempt at phase 1 that is in progress, if any. */
     Optional<Candidate> running() {
         return Optional.ofNullable(running);
     }
@@ -98,9 +98,9 @@ final class PreparePhase {
     }
 
     /**
-     * Adds fetched values.
+     * Adds values that were fetched from another node.
      *
-     * @return whether the running attempt lacked any of them
+     * @return whether the running attempt at phase 1 lacked any of them
      */
     boolean onValues(Values values) {
         Candidate candidate = running;
@@ -172,7 +172,7 @@ final class PreparePhase {
         return next;
     }
 
-    /** Requests the missing values. */
+    /** Requests the values that phase 1 still lacks from the nodes that have them. */
     void fetch(Effects<PaxosMessage> effects) {
         Candidate candidate = running;
         if (candidate == null) {

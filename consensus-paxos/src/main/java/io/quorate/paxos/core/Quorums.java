@@ -256,7 +256,7 @@ public final class Quorums {
                 : name;
     }
 
-    /** The specification as it was configured. */
+    /** The quorum specification as it was configured, such as {@code majority}. */
     String name() {
         return name;
     }

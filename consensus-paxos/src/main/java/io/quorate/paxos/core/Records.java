@@ -31,8 +31,8 @@ final class Records {
         void chosen(Item item);
 
         /**
-         * A checkpoint, which lets earlier records be released unless they hold a value that is
-         * still kept. It also records which values are chosen, for a restart.
+         * A checkpoint record. It lets the log release earlier records, except those with the value
+         * of a slot that is still kept. It also tells a restart which values are chosen.
          *
          * @param trimmed the slots up to this one are not kept
          * @param decided the values kept up to this slot are the chosen ones
@@ -59,7 +59,7 @@ final class Records {
             onValue(item, false);
         }
 
-        /** Learning a value promises nothing. */
+        /** Learning that a value is chosen does not raise the promised ballot. */
         @Override
         default void chosen(Item item) {
             onValue(item, true);

@@ -77,7 +77,10 @@ public final class Value {
         return new Value(Kind.COMMAND, command);
     }
 
-    /** The barrier of a leader. It contains the ballot, so it is unique. */
+    /**
+     * The first new value that a leader proposes; see {@link Kind#BARRIER}. It contains the ballot,
+     * so it is unique.
+     */
     public static Value barrier(long ballot) {
         byte[] bytes = new byte[Long.BYTES];
         for (int i = 0; i < bytes.length; i++) {

@@ -124,8 +124,8 @@ final class Voting {
         if (newPromise || !accepted.isEmpty()) {
             effects.sendWhenDurable(from, reply(accept, accepted, leasePromise.millis()));
         } else {
-            // Give a lease promise only if the ballot's promise is durable: after a restart, this
-            // voter must still be bound to the same leader.
+            // Give a lease promise only if the promise of the leader's ballot is already on disk:
+            // after a restart, this voter must still be bound to the same leader.
             long millis = acceptor.isPromiseDurable() ? leasePromise.millis() : 0;
             effects.send(from, reply(accept, accepted, millis));
         }

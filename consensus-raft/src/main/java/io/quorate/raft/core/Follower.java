@@ -187,7 +187,10 @@ final class Follower implements Role {
                 node.eligibility().claim());
     }
 
-    /** A committed entry is the same on every node, so the leader must have it too. */
+    /**
+     * Checks that the leader's entry at {@code index} matches this node's, if that one is
+     * committed. A committed entry is the same on every node.
+     */
     private void checkCommitted(long index, long term) {
         boolean comparable = index > log.baseIndex() && index <= node.commitIndex();
         check(
@@ -269,7 +272,7 @@ final class Follower implements Role {
         forwardedReads.put(id, node.now() + node.config().timing().electionTicksMax());
         RaftMessage request = new RaftMessage.ReadIndex(node.term(), node.bootCount(), id);
         if (node.terms().isDurable()) {
-            // The request promises nothing about entries, so it need not wait for their sync.
+            // A ReadIndex request acknowledges no entries, so it need not wait for their sync.
             effects.send(leader.get(), request);
         } else {
             request.sendTo(leader.get(), effects);

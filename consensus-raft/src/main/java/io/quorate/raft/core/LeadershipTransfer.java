@@ -98,7 +98,8 @@ final class LeadershipTransfer {
             return;
         }
         if (open.id() != null && replication.isUnfitToLead(open.target())) {
-            // The target had not reported its priority when the transfer was requested.
+            // The target must not lead. The request was not refused earlier, because the target had
+            // not reported its priority yet.
             running = null;
             effects.giveUp(open.id(), Priority.neverLeads(open.target()));
             return;

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public final class NewGroup {
 
-    /** The term that is assigned to the last entry of the state. */
+    /** The term that is assigned to the last log index that the existing state covers. */
     private static final long TERM = 1;
 
     private NewGroup() {}
@@ -18,8 +18,8 @@ public final class NewGroup {
     /**
      * The initial content of each member's storage.
      *
-     * @param position the log index that the existing state counts as applied up to; the log starts
-     *     after it
+     * @param position the log index up to which the existing state counts as applied; the log
+     *     starts after it
      */
     public static Beginning behind(long position, Membership members) {
         Configuration initial = new Configuration(0, members.members(), List.of());

@@ -82,7 +82,10 @@ final class RaftLog {
         return entries.size(index);
     }
 
-    /** An entry above the base, if it is in memory. */
+    /**
+     * The entry at {@code index}, which must be above {@link #baseIndex}; null if it is not in
+     * memory.
+     */
     @Nullable Entry cached(long index) {
         return entries.entry(index);
     }

@@ -49,8 +49,8 @@ public final class RaftLogFormat implements LogFormat {
     @Override
     public List<Bytes> startingAt(SnapshotInfo snapshot, long epoch) {
         long term = SnapshotHeader.decode(snapshot.header()).term();
-        // Start above every boot count of the lost storage, since replies to its read requests may
-        // still arrive.
+        // Choose a boot count above all that this node used before it lost its storage. Replies to
+        // its earlier read requests carry those counts, and may still arrive.
         long bootCount = Math.multiplyExact(snapshot.position(), BOOTS_PER_STORAGE_MAX);
         return List.of(
                 Records.hardState(

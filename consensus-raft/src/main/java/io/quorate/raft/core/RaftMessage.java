@@ -162,13 +162,14 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * The reply to {@link AppendEntries}. A reply that confirms only durable entries in a durable
-     * term may also be sent at once.
+     * The reply to {@link AppendEntries}. It normally waits until the sender's records are durable,
+     * but may be sent at once if the sender's term and the entries that it confirms are durable
+     * already.
      *
      * @param success whether the logs matched
      * @param prevLogIndex copied from the request
      * @param matchIndex on success, the last index up to which the logs are known to match
-     * @param conflictIndex otherwise an index from which the leader can search downwards for a
+     * @param conflictIndex on failure, an index from which the leader can search downwards for a
      *     match
      * @param conflictTerm the term of the sender's entry at {@code conflictIndex}
      * @param session copied from the request; 0 if the request was of an older term
@@ -275,7 +276,8 @@ public sealed interface RaftMessage {
 
     /**
      * A follower's request for the read index: the index that it must apply before it serves a
-     * read. The follower sends it at once if its term and boot count are durable already.
+     * read. If the follower's term and boot count are durable already, it sends the request without
+     * waiting for its log to sync.
      *
      * @param bootCount the sender's boot count, which makes {@code id} unique across restarts
      */

@@ -23,7 +23,7 @@ final class Records {
     /** Terms and indexes are at most this, so that sums never overflow. */
     static final long NUMBER_MAX = 1L << 60;
 
-    /** The bytes that an entry adds to its command. */
+    /** The size of an encoded log entry, excluding its command. */
     static final int ENTRY_OVERHEAD_BYTES = 2 + 2 * Long.BYTES;
 
     private static final byte ENTRY = 1;
@@ -69,9 +69,9 @@ final class Records {
     }
 
     /**
-     * Reads any record.
+     * Decodes a record of any type, and passes its content to {@code reader}.
      *
-     * @throws IllegalArgumentException if the bytes are not a valid record of that type
+     * @throws IllegalArgumentException if the bytes are not a valid record
      */
     static void read(Bytes record, Reader reader) {
         ByteBuffer in = record.asByteBuffer();

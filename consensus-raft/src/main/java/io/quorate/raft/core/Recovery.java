@@ -105,7 +105,7 @@ final class Recovery implements Records.Reader {
      * Reconciles the log with the snapshot, and checks that both are consistent.
      *
      * @param applied the newest position in the state machine
-     * @param found receives the configurations
+     * @param found receives the configurations of the snapshot and the log
      */
     void finish(long applied, Configurations found, Effects<RaftMessage> effects) {
         log.startAtBase();
@@ -131,7 +131,8 @@ final class Recovery implements Records.Reader {
         } else {
             found.startAt(snapshotIndex, snapshot.configuration());
             if (!log.matches(snapshotIndex, snapshot.term())) {
-                // The snapshot came from another node, and the log never had its entries.
+                // The snapshot came from another node, and the log never had the entries that the
+                // snapshot covers.
                 log.beginAfter(snapshotIndex, snapshot.term(), effects);
                 configurations.clear();
             }

@@ -184,7 +184,9 @@ final class Replication {
     }
 
     /**
-     * @param always whether to send a message also without entries
+     * Sends a peer its next entries, or offers it a snapshot if it needs one.
+     *
+     * @param always whether to send a message even if there are no entries to send
      * @return whether entries were sent
      */
     private boolean send(

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The current role of a node: follower, candidate or leader. {@link Receiver} compares the terms
- * before a role gets a message.
+ * The current role of a node: follower, candidate or leader. {@link Receiver} compares a message's
+ * term with the node's term before the role gets the message.
  */
 sealed interface Role permits Follower, Candidate, Leader {
 

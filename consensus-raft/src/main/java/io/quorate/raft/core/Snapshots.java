@@ -132,7 +132,10 @@ final class Snapshots {
         }
     }
 
-    /** Releases the records that the log no longer needs, unless some are being read. */
+    /**
+     * Releases the disk records that the log no longer needs. This is postponed while entries are
+     * being read from disk.
+     */
     void release(Effects<RaftMessage> effects) {
         long base = log.baseIndex();
         check(base <= index, "entries up to %d are dropped, the snapshot has %d", base, index);

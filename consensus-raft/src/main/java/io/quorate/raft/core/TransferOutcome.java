@@ -41,7 +41,7 @@ final class TransferOutcome {
         }
     }
 
-    /** Completes the request, now that the new leader is known. */
+    /** Completes the pending request for a leadership transfer, once the new leader is known. */
     void onLeader(NodeId leader, long now, Effects<RaftMessage> effects) {
         LeadershipTransfer.Request open = awaited;
         if (open == null) {

@@ -55,7 +55,7 @@ public final class CatchUpLog {
         this.silentTicks = SILENT_TIMEOUTS * electionTicks;
     }
 
-    /** The setting that limits the kept log. */
+    /** The setting that limits how much extra log is kept for a peer that is catching up. */
     public static Setting setting() {
         return Setting.size(
                 SETTING,
@@ -139,8 +139,8 @@ public final class CatchUpLog {
     }
 
     /**
-     * Stops keeping entries for the peers that would need more than the limit. Call it once for
-     * each new snapshot.
+     * Stops keeping entries for the peers that would need more bytes of log than the {@link
+     * #setting} allows. Call it once for each new snapshot.
      *
      * @param first the entries up to this position are already gone
      * @param usual the highest position that would be dropped if no peer needed it
@@ -174,7 +174,8 @@ public final class CatchUpLog {
     }
 
     /**
-     * The highest position whose entry can be dropped.
+     * The highest position whose log entry can be dropped without depriving a peer that is catching
+     * up.
      *
      * @param usual the result if no peer is catching up
      */

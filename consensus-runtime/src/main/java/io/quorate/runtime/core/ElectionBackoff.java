@@ -10,13 +10,19 @@ public final class ElectionBackoff {
     /** The most that a timeout is multiplied by. */
     public static final int FACTOR_MAX = 16;
 
-    /** The current factor; 0 if no election has begun since the last working leader. */
+    /**
+     * The factor by which election timeouts are multiplied; 0 if no election has begun since the
+     * last working leader.
+     */
     private long multiplier;
 
     /** Starts with the configured timeouts. */
     public ElectionBackoff() {}
 
-    /** Call it whenever this node enters a new epoch, in its own election or another's. */
+    /**
+     * Counts an election towards the back-off. Call it whenever this node enters a new epoch, in
+     * its own election or another node's.
+     */
     public void onElection() {
         multiplier = Math.min(FACTOR_MAX, Math.max(1, 2 * multiplier));
     }

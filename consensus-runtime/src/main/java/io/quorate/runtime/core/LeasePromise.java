@@ -26,12 +26,15 @@ public final class LeasePromise {
     public LeasePromise(Duration tick, int electionTicks, int leasePercent) {
         this.electionTicks = electionTicks;
         this.leasePercent = leasePercent;
-        // The first tick may follow the promise at once, so only electionTicks - 1 full intervals
-        // are certain to pass.
+        // The first tick may come immediately after the promise is made, so only electionTicks - 1
+        // full tick intervals are certain to pass before it expires.
         this.millis = leasePercent > 0 ? tick.multipliedBy(electionTicks - 1L).toMillis() : 0;
     }
 
-    /** The duration of a promise that is made now, in milliseconds; 0 if leases are off. */
+    /**
+     * How long this node promises not to support another leader, in milliseconds; 0 if leases are
+     * off.
+     */
     public long millis() {
         return millis;
     }
@@ -43,19 +46,25 @@ public final class LeasePromise {
         return Duration.ofMillis(millis).toNanos() / 100 * leasePercent;
     }
 
-    /** Whether a voter that promised {@code promisedMillis} counts toward this node's lease. */
+    /**
+     * Whether a voter counts toward this node's lease if it has promised not to support another
+     * leader for {@code promisedMillis}.
+     */
     public boolean isMetBy(long promisedMillis) {
         return millis > 0 && promisedMillis >= millis;
     }
 
-    /** Makes the promise. Call it for each message from the leader, and after a restart. */
+    /**
+     * Promises not to support another leader for the minimum election timeout, if leases are on.
+     * Call it for each message from the leader, and after a restart.
+     */
     public void make(long nowTick) {
         if (leasePercent > 0) {
             untilTick = nowTick + electionTicks;
         }
     }
 
-    /** Whether this node still has to keep its promise. */
+    /** Whether this node is still bound by its promise not to support another leader. */
     public boolean holds(long nowTick) {
         return nowTick < untilTick;
     }

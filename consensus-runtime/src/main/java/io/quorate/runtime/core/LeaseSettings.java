@@ -38,8 +38,9 @@ public final class LeaseSettings {
     }
 
     /**
-     * The share of the promised time that a leader relies on, in percent; 0 if leases are off. It
-     * allows for a voter's clock running fast while the leader's clock runs slow.
+     * A leader's lease as a percentage of the time for which voters promise not to support another
+     * leader; 0 if leases are off. The margin allows for a voter's clock running fast while the
+     * leader's clock runs slow.
      */
     public static int percent(Settings settings) {
         long error = settings.number(CLOCK_ERROR);

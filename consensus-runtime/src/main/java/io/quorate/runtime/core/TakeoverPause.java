@@ -29,13 +29,17 @@ public final class TakeoverPause {
     }
 
     /**
-     * Call it on the former leader, once the target of a requested transfer has become the leader.
+     * Keeps this node, the former leader, from asking for leadership back for a while. Call it once
+     * the target of a requested transfer has become the leader.
      */
     public void onGivenAway(long nowTick) {
         givenAwayUntil = nowTick + pauseTicks;
     }
 
-    /** Call it on the target of a transfer, when the leader {@code from} asks it to campaign. */
+    /**
+     * Records that the leader {@code from} has asked this node to campaign, as the target of a
+     * leadership transfer.
+     */
     public void onReceived(NodeId from, boolean requested, long nowTick) {
         formerLeader = from;
         keptUntil = requested ? nowTick + pauseTicks : 0;
@@ -55,7 +59,10 @@ public final class TakeoverPause {
         return nowTick >= givenAwayUntil;
     }
 
-    /** Whether this node, as the leader, honors the claim of {@code peer}. */
+    /**
+     * Whether this node, as the leader, may hand leadership to {@code peer} when {@code peer} asks
+     * for it.
+     */
     public boolean mayYieldTo(NodeId peer, long nowTick) {
         return nowTick >= keptUntil || peer.equals(formerLeader);
     }

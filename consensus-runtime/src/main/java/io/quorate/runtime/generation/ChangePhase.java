@@ -13,21 +13,27 @@ enum ChangePhase {
     REPLAYING,
 
     /**
-     * Step 3: {@link Seal.Close} is applied, and the leader proposes {@link Seal.Open} or {@link
-     * Seal.Reopen}.
+     * Step 3 of an engine change: {@link Seal.Close} has closed the old generation to commands, and
+     * the leader proposes {@link Seal.Open} or {@link Seal.Reopen}.
      */
     SEALED,
 
-    /** Step 4: the next generation's log and snapshot are being created. */
+    /** Step 4 of an engine change: the next generation's log and snapshot are being created. */
     CREATING_STORAGE,
 
-    /** Step 5: the next generation is being added to the stored {@link GenerationChain}. */
+    /**
+     * Step 5 of an engine change: the next generation is being added to the stored {@link
+     * GenerationChain}.
+     */
     RECORDING,
 
-    /** Step 6: the next generation's engine is being started. */
+    /** Step 6 of an engine change: the next generation's engine is being started. */
     STARTING_ENGINE,
 
-    /** Step 7: the newest generation serves, and earlier ones are kept until it has a snapshot. */
+    /**
+     * Step 7 of an engine change: the newest generation serves, and earlier ones are kept until it
+     * has a snapshot.
+     */
     RETIRING;
 
     /** Whether the old engine has ended and the new one does not serve yet. */
@@ -36,8 +42,9 @@ enum ChangePhase {
     }
 
     /**
-     * Whether {@code next} may follow this phase. Steps 4 and 5 are skipped if the next generation
-     * is already recorded, as in a replay or after joining with a snapshot.
+     * Whether {@code next} may follow this phase. {@link #CREATING_STORAGE} and {@link #RECORDING}
+     * are skipped if the next generation is already recorded, as in a replay or after joining with
+     * a snapshot.
      */
     boolean canMoveTo(ChangePhase next) {
         return switch (this) {

@@ -171,8 +171,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Refuses a change that excludes a connected node from the precheck. If that node runs an older
-     * build, it would apply the seals as ordinary commands.
+     * Refuses a change that excludes a connected node from the {@link Precheck}. If that node runs
+     * an older build, it would apply the change's {@link Seal}s as ordinary commands.
      */
     private void refuseIfAlive(EngineChange change) {
         for (PeerLink link : factory.context().transport().links()) {
@@ -326,8 +326,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Fails all changes with an unknown outcome. Call it on the loop lane, or after the lanes are
-     * closed.
+     * Fails all pending engine changes; their callers get an unknown outcome. Call it on the loop
+     * lane, or after the lanes are closed.
      */
     void close(String reason) {
         ConsensusError why = new ConsensusError.LeadershipLost(reason);

@@ -16,8 +16,8 @@ final class ControlLink {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLink.class);
 
     /**
-     * The maximum number of messages that are queued while none is processed. More are dropped, and
-     * their senders retry.
+     * The maximum number of incoming messages that may be queued since the loop lane last processed
+     * one. Further messages are dropped, and their senders retry.
      */
     private static final int UNREAD_MAX = 1_000;
 

@@ -199,7 +199,7 @@ final class GenerationCatchUp {
                 .snapshotOf(later)
                 .filter(own -> own.position() >= snapshot.position())
                 .isPresent()) {
-            // The snapshot was already fetched before a crash.
+            // This node already has the snapshot: it fetched it, but crashed before joining.
             succession.join(later);
         } else {
             startTransfer(from, later, snapshot, nowNanos);

@@ -132,7 +132,7 @@ record GenerationFactory(
         createLog(generation, beginning.records());
         SnapshotStore snapshots = stores.snapshots(generation);
         if (snapshots.current().isEmpty()) {
-            // An empty placeholder is enough: the node already has the state.
+            // A snapshot with only a header is enough: the node already has the state.
             try (SnapshotStore.Draft draft =
                     snapshots.create(generation.start(), beginning.snapshotHeader())) {
                 draft.publish();

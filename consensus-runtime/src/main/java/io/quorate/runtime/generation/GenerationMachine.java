@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GenerationMachine implements StateMachine {
 
-    /** Is notified of each seal that takes effect, on the engine's apply thread. */
+    /** Is notified of each {@link Seal} that takes effect, on the engine's apply thread. */
     interface Listener {
         void closed(Closing closing);
 
@@ -53,7 +53,7 @@ final class GenerationMachine implements StateMachine {
     /** The highest position that the engine has applied, skipped or restored. */
     private long lastPosition;
 
-    /** The position of the last command in the real state machine, or an upper bound of it. */
+    /** The position of the last command applied to the wrapped state machine, or an upper bound. */
     private long lastCommand;
 
     /**
@@ -85,7 +85,7 @@ final class GenerationMachine implements StateMachine {
         return position >= generation.lastCommand();
     }
 
-    /** The seal that has closed the generation; null if the generation is open. */
+    /** The {@link Seal.Close} that has closed the generation; null if the generation is open. */
     @Nullable Closing closing() {
         return closing;
     }
@@ -161,8 +161,8 @@ final class GenerationMachine implements StateMachine {
     }
 
     /**
-     * Skips to {@code position}, so that the state's position at a seal does not depend on how the
-     * decisions were batched.
+     * Makes the state skip to {@code position}. This is done before and after each {@link Seal}, so
+     * that the state's position there does not depend on how the decisions were batched.
      */
     private void advanceTo(long position) {
         if (isOpen() && state.lastApplied() < position) {

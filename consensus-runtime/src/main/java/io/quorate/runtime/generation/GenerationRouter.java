@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class GenerationRouter implements EnvelopeListener {
 
     /**
-     * The generation number in envelopes that carry a {@link ControlMessage}. Builds without engine
-     * changes drop such envelopes, as they drop those of any unknown generation.
+     * The generation number in envelopes that carry a {@link ControlMessage}. Older builds that do
+     * not support engine changes drop such envelopes, as they drop those of any unknown generation.
      */
     static final int CONTROL = Integer.MAX_VALUE;
 

@@ -55,8 +55,8 @@ final class GenerationStorage {
     }
 
     /**
-     * As {@link #of(int)}, but first creates the generation's log and snapshot store if a node with
-     * many groups does not have them yet.
+     * Returns the generation's storage group number. On a node with many groups, it first creates
+     * the generation's log and snapshot store if they do not exist yet.
      */
     int assigned(Generation generation) {
         int storageGroup = of(generation.number());

@@ -48,8 +48,9 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
             SwitchableEngine leader, Engines engines, NodeId learner) {
         RunningGeneration running = leader.running();
         LogFormat format = format(engines, running.generation());
-        // Decide a no-op first. Its new position also makes this join point later than any that the
-        // node was given before.
+        // Decide a no-op first, so that the snapshot contains a position proposed after the
+        // learner's request. That also makes this join point later than any that the node was given
+        // before.
         return running.engine()
                 .propose(new Seal.Blank().encode())
                 .thenApply(JoinPoint::decidedPosition)
@@ -97,8 +98,9 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
     }
 
     /**
-     * Fills a new storage, which was opened for the engine {@link Generation#origin}. If this is
-     * interrupted, the peers still detect that the node has lost its data.
+     * Writes this join point into a new storage, which must have been opened for the engine {@link
+     * Generation#origin}. If this is interrupted, the peers still detect that the node has lost its
+     * data.
      */
     public void writeTo(Storage storage, int group, Engines engines, State state)
             throws IOException {

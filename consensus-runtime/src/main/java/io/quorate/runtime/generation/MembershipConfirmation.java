@@ -25,8 +25,8 @@ final class MembershipConfirmation {
     private final Lanes lanes;
 
     /**
-     * Once this position is applied, any seal that was decided before the membership change is
-     * applied too. 0 until the position is known.
+     * Once this position is applied, any {@link Seal} that was decided before the membership change
+     * is applied too. 0 until the position is known.
      */
     private long needed;
 
@@ -36,8 +36,10 @@ final class MembershipConfirmation {
     }
 
     /**
-     * @param pending holds an action that fails the change, until the change completes. Whoever
-     *     closes the lanes must run the actions that are left in this queue
+     * Performs a membership change, and completes with the new membership once it is confirmed.
+     *
+     * @param pending a queue that holds, until the change completes, an action that fails the
+     *     change. Whoever closes the lanes must run the actions that are left in this queue
      */
     CompletionStage<Membership> of(MembershipChange change, Queue<Runnable> pending) {
         long expected = change.expectedVersion() - running.generation().versions();
@@ -109,8 +111,9 @@ final class MembershipConfirmation {
     }
 
     /**
-     * The highest position that this node knows to be decided or stored on a peer. A leader that
-     * decides positions out of order may complete the change before it knows all earlier decisions.
+     * The highest position that this node knows to be decided or stored on a peer. Peers count too,
+     * because a leader that decides positions out of order may complete a membership change before
+     * it knows all earlier decisions.
      */
     private static long newestDecided(EngineStatus status) {
         return status.peers().stream()

@@ -46,8 +46,8 @@ final class Retirement {
     }
 
     /**
-     * Requests a snapshot if one is missing, and returns whether the earlier generations may be
-     * dropped.
+     * Requests a snapshot of the serving generation if it has none, and returns whether the earlier
+     * generations may be dropped.
      */
     boolean poll(RunningGeneration active, SealProposer seals, long nowNanos) {
         if (factory.stores().snapshotOf(active.generation()).isEmpty()) {
@@ -76,7 +76,8 @@ final class Retirement {
                     .whenComplete(
                             (position, failure) -> loop.execute(() -> isSnapshotting = false));
         } else {
-            // A snapshot needs at least one position of this generation.
+            // No snapshot can be taken until a position of this generation is applied, so propose a
+            // no-op.
             seals.proposeBlankIfIdle();
         }
     }

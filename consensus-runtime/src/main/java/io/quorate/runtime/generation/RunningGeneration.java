@@ -104,8 +104,8 @@ record RunningGeneration(
     }
 
     /**
-     * Refuses the read if the next generation has started, because this engine's read index does
-     * not cover that generation's writes.
+     * Replaces the result of a read with a refusal if the next generation has started, because this
+     * engine's read index does not cover that generation's writes.
      */
     private ReadResult outcome(ReadResult result) {
         boolean isOutdated =

@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes the seals that follow {@link Seal.Close} to one generation's engine, one at a time. Used
- * on the loop lane.
+ * Proposes the {@link Seal} commands that complete or cancel a change of engine after {@link
+ * Seal.Close}. They go to one generation's engine, one at a time. Used on the loop lane.
  */
 final class SealProposer {
 
@@ -51,7 +51,8 @@ final class SealProposer {
             return;
         }
         EngineStatus status = running.status();
-        // The status has the final membership only once it shows Close as decided and applied.
+        // The status has the generation's final membership only once it shows Seal.Close as decided
+        // and applied.
         if (Math.min(status.decided(), status.applied()) < closing.position()) {
             // An idle engine may be slow to refresh its status, so give it a no-op to decide.
             proposeBlankIfIdle();
@@ -62,8 +63,9 @@ final class SealProposer {
     }
 
     /**
-     * Chooses the seal that ends a closed generation: {@link Seal.Open} with the final members, or
-     * {@link Seal.Reopen} if a member has missed the precheck.
+     * Chooses the command that follows {@link Seal.Close}: {@link Seal.Open} with the final
+     * members, or {@link Seal.Reopen} if a node has joined since the members were asked whether
+     * they can change their engine.
      */
     private static Seal ending(Closing closing, EngineStatus status) {
         for (Member member : status.membership().members()) {
@@ -80,7 +82,7 @@ final class SealProposer {
                 status.epoch());
     }
 
-    /** Like {@link #proposeBlank}, unless a seal is already in flight. */
+    /** Like {@link #proposeBlank}, unless a {@link Seal} command is already being proposed. */
     void proposeBlankIfIdle() {
         if (!isProposing) {
             proposeBlank();

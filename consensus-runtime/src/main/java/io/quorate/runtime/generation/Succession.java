@@ -65,10 +65,10 @@ final class Succession implements GenerationMachine.Listener {
     /** During an engine switch, the generation to start; at other times, the active generation. */
     private Generation target;
 
-    /** The chain as it is durably stored. */
+    /** The list of this node's generations, as it is durably stored. */
     private GenerationChain chain;
 
-    /** Proposes to the active engine; null in {@link ChangePhase#NEW}. */
+    /** Proposes {@link Seal} commands to the active engine; null in {@link ChangePhase#NEW}. */
     private @Nullable SealProposer seals;
 
     private long retryNanos;
@@ -94,7 +94,8 @@ final class Succession implements GenerationMachine.Listener {
      */
     void start() {
         chain = GenerationChain.read(factory.stores()).orElse(chain);
-        // After a rollback of the state, start an earlier engine: its log has the missing commands.
+        // If a crash has rolled the state back, start an earlier generation's engine, whose log has
+        // the missing commands.
         target = newestWithState();
         startEngine();
         if (isRetiring() && !hasSnapshot(target)) {
@@ -144,8 +145,8 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /**
-     * The progress of the change, as far as this class knows it. {@link ChangeStep#NONE} means that
-     * this node is ready for another change.
+     * The progress of the engine change, as far as this class knows it. {@link ChangeStep#NONE}
+     * means that this node is ready for another change.
      */
     ChangeStep step() {
         if (phase.isSwitching() || !active().machine().isOpen()) {
@@ -194,8 +195,9 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /**
-     * Whether the newest generation is active while earlier ones are still stored. The phase alone
-     * does not tell: a lagging node may apply the next {@link Seal.Close} during this time.
+     * Whether the newest generation is active while earlier ones are still stored. Testing for
+     * {@link ChangePhase#RETIRING} would not suffice: a lagging node may apply the next {@link
+     * Seal.Close} during this time, which changes the phase.
      */
     private boolean isRetiring() {
         return !chain.earlier().isEmpty()
@@ -268,8 +270,8 @@ final class Succession implements GenerationMachine.Listener {
             // This node has meanwhile entered a later generation from a peer's snapshot.
             return;
         }
-        // Propose a no-op, so that followers learn that Open is decided without waiting for the
-        // next heartbeat.
+        // Propose a no-op, so that followers learn that Seal.Open is decided without waiting for
+        // the next heartbeat.
         seals().proposeBlank();
         updatePhase();
         boolean isRecorded = chain.has(next.number());
@@ -280,7 +282,7 @@ final class Succession implements GenerationMachine.Listener {
 
     // ---- the steps ----
 
-    /** Performs the steps that are due. */
+    /** Performs the steps of an engine change that are due. */
     void poll() {
         updatePhase();
         long now = clock.nanoTime();
@@ -330,8 +332,8 @@ final class Succession implements GenerationMachine.Listener {
 
     private void createStorage(Generation generation) throws IOException {
         if (chain.current().number() == 0) {
-            // The rename stops older builds from opening the storage, but overwrites the first
-            // engine's name. So store the chain first, which contains that name.
+            // Assigning the storage to another engine name stops older builds from opening it, but
+            // overwrites the first engine's name. So first store the chain, which keeps that name.
             store(chain);
             factory.stores().shared().rename(StoredGroup.CHANGED);
         }

@@ -26,8 +26,9 @@ final class ApplyPipeline {
     private static final long BATCH_BYTES_MAX = 4 << 20;
 
     /**
-     * The maximum number of results in one {@link Burst}, so that other threads can process them
-     * while the remaining results are reported.
+     * The maximum number of results that are reported in one {@link Burst}. A burst defers waking
+     * other threads until it ends, so this limit lets them start on the first results while the
+     * rest are reported.
      */
     private static final int BURST_RESULTS_MAX = 256;
 

@@ -229,7 +229,7 @@ final class BootHandshake implements PeerGate {
         }
     }
 
-    /** How many upcoming ticks the host may delay. */
+    /** How many upcoming ticks the host may postpone without delaying an introduction to a peer. */
     @Override
     public long quietTicks() {
         if (ticks < EAGER_TICKS) {
@@ -286,7 +286,8 @@ final class BootHandshake implements PeerGate {
         // Record the loss durably: after enough restarts, comparing boot numbers would no longer
         // reveal it.
         boots.markDataLost(from);
-        // Write it on this thread: the node stops next, which drops tasks on the storage lane.
+        // Write the record on this thread: the node stops next, which drops the tasks on the
+        // storage lane.
         Attempt.run(
                 () -> write(boots.encode(), true),
                 failure ->
@@ -409,9 +410,9 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Handles a failed write of the metadata record. If the disk is full, the write is retried, and
-     * peers wait for their acknowledgements until there is free space. Any other failure stops the
-     * replica.
+     * Handles a failed write of the {@link KnownBoots} record. If the disk is full, the write is
+     * retried, and peers wait for their acknowledgements until there is free space. Any other
+     * failure stops the replica.
      */
     private void notSaved(Throwable failure) {
         boolean isFull =

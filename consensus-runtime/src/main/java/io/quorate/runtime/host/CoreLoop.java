@@ -65,8 +65,9 @@ final class CoreLoop<M> implements Loop<M> {
     private final Sleep sleep;
 
     /**
-     * How many ticks may be postponed even if the core allows fewer. On a node with many groups, a
-     * timer for every tick of every group would cost more than processing the ticks.
+     * The loop may always sleep through this many ticks and deliver them late, even if the core
+     * allows fewer. On a node with many groups, a timer for every tick of every group would cost
+     * more than processing the ticks.
      */
     private final int quietTicksMin;
 
@@ -260,8 +261,8 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     /**
-     * Reports that the log is durable up to {@code lsn}. The log's thread runs the batch itself
-     * only if it has no more records to sync.
+     * Reports that the log is durable up to {@code lsn}. The calling thread, which syncs the log,
+     * runs the event loop itself only if it has no more records to sync.
      */
     void logDurable(long lsn) {
         Work.Notice work = () -> synced(lsn);
@@ -428,7 +429,7 @@ final class CoreLoop<M> implements Loop<M> {
     /**
      * Executes the effects of the batch. The order matters: leases are revoked before a message can
      * make another node leader, records are appended before messages wait for them, and decisions
-     * reach the pipeline before it starts the next batch.
+     * reach the {@link ApplyPipeline} before it starts to apply its next batch.
      */
     private void flush() {
         counters.add(Count.BATCHES);

@@ -100,7 +100,8 @@ final class EffectBatch<M> implements Effects<M> {
 
     @Override
     public void assign(long id, long position, long epoch) {
-        // The position may already be decided: a deposed leader may learn of its successor late.
+        // The position may already be decided: a deposed leader keeps assigning positions until it
+        // learns of its successor.
         requestEffects.add(new RequestEffect.Assigned(id, position, epoch));
     }
 
@@ -203,14 +204,17 @@ final class EffectBatch<M> implements Effects<M> {
         offerAccepted = true;
     }
 
-    /** Allows {@link #acceptSnapshot} in the next step. */
+    /**
+     * Called before the step that handles a snapshot offer. Only that step may call {@link
+     * #acceptSnapshot}.
+     */
     void beginOffer() {
         offering = true;
         offerAccepted = false;
     }
 
     /**
-     * Called after the step that handled the offer.
+     * Called after the step that handled a snapshot offer.
      *
      * @return whether the core accepted the snapshot
      */
@@ -229,7 +233,7 @@ final class EffectBatch<M> implements Effects<M> {
         events.add(new Event(kind, position, detail));
     }
 
-    /** Adds an event in front of the core's events. */
+    /** Adds an event that is reported before those that the core has emitted in this batch. */
     void startsWith(EngineEvent.Kind kind, long position, String detail) {
         events.add(0, new Event(kind, position, detail));
     }

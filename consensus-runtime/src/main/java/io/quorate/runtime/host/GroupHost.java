@@ -17,16 +17,17 @@ public interface GroupHost extends EngineHost {
     /** New lanes on the node's threads. */
     Lanes lanes();
 
-    /** As {@link #lanes}, for a loop that may block on the disk. */
+    /** New lanes on the node's threads, with a loop lane that may block on the disk. */
     Lanes blockingLanes();
 
-    /** The node's budgets. */
+    /** The limits on memory, snapshots and transfers that the node's groups share. */
     NodeBudget budget();
 
     /**
      * Registers a replica that has started.
      *
-     * @return whether it starts asleep, so that the node decides when its election begins
+     * @return whether the replica starts asleep, in which case the node decides when it begins an
+     *     election
      */
     boolean attach(int generation, HostedReplica replica);
 
@@ -47,7 +48,8 @@ public interface GroupHost extends EngineHost {
 
     /**
      * The time since the last message from a leader's node; {@link Long#MAX_VALUE} if that node is
-     * down, or has restarted or released its followers after {@code sinceNanos}.
+     * down, or if after {@code sinceNanos} it has restarted or announced that it has stopped
+     * leading.
      */
     long silentNanos(NodeId leader, long sinceNanos);
 

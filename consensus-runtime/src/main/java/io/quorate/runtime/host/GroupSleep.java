@@ -174,8 +174,9 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     /**
-     * Call it before the effects of a batch are executed. A leader stays asleep after a message
-     * that has changed nothing, such as the response to its last heartbeat.
+     * Called before the effects of a batch are executed. Wakes a sleeping leader that got a message
+     * in this batch, unless the message has changed nothing, as with the response to its last
+     * heartbeat.
      */
     @Override
     public void onEffects() {
@@ -261,7 +262,7 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     /**
      * Adjusts a read's mode for a recent sleep, during which the core got no ticks. A lease read
      * becomes linearizable, because the lease has expired. A stale read gets a tighter bound,
-     * because the core underestimates the time since its last contact.
+     * because the core underestimates the time since it last heard from its peers.
      */
     @Override
     public ReadMode adjust(ReadMode mode) {
@@ -293,9 +294,9 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
             return;
         }
         if (status.leading() && hasSent) {
-            // This batch may have sent a heartbeat. If it arrived after the request to sleep, it
-            // would wake the follower again. So check again in the next batch, such as the one that
-            // handles the response.
+            // This batch may have sent a heartbeat, which would wake a follower again if it arrived
+            // after the request to sleep. So postpone the decision to the next batch, such as the
+            // one that handles the heartbeat's response.
             hasTicked = true;
         } else if (status.leading() && areFollowersReady(status)) {
             followers = peersOf(status);

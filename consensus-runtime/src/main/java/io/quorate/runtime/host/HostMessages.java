@@ -86,7 +86,9 @@ final class HostMessages {
      */
     record Offer(SnapshotInfo snapshot, Bytes announcement) {}
 
-    /** Requests the window at {@code offset} of the snapshot at {@code position}. */
+    /**
+     * Requests a window of chunks, starting at {@code offset}, of the snapshot at {@code position}.
+     */
     record Fetch(long position, long offset) {}
 
     /** A chunk of a snapshot. On the wire it carries a checksum, which decoding verifies. */

@@ -129,7 +129,8 @@ final class HostedLog<M> {
     }
 
     /**
-     * Releases the records below {@code lsn}, once that is safe. An argument of 0 has no effect.
+     * Releases the records below {@code lsn}, once all records appended so far are durable. An
+     * argument of 0 has no effect.
      */
     void release(long lsn) {
         if (lsn > releaseBelow) {

@@ -14,8 +14,8 @@ public final class Incarnations {
 
     /**
      * Marks a new storage as the replacement of all earlier storages of its node, from a position
-     * on. Peers then accept the node although it has lost data, so the storage must already have a
-     * snapshot in which the node is a learner.
+     * on. Peers then accept the node although it has lost data. Such a node must not count in
+     * quorums, so the storage must already have a snapshot in which the node is a learner.
      */
     public static void replaceAt(long position, Storage storage, int group) {
         storage.putNote(group, KnownBoots.replacingAt(position).encode());

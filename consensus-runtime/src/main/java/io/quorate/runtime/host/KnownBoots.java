@@ -87,17 +87,22 @@ final class KnownBoots {
     private boolean established;
     private @Nullable NodeId detectedBy;
 
-    /** The record of a new incarnation that replaces all earlier ones at a position. */
+    /**
+     * Creates the record for a new incarnation of the storage, which replaces all earlier
+     * incarnations at the log position {@code position}.
+     */
     static KnownBoots replacingAt(long position) {
         KnownBoots boots = new KnownBoots();
         boots.bootCount = Math.multiplyExact(position, 1L << COUNT_BITS);
-        // The leader has admitted this incarnation, so it need not wait for half of the members.
+        // The leader has admitted this incarnation, so the node need not wait for half of the
+        // members to acknowledge it.
         boots.established = true;
         return boots;
     }
 
     /**
-     * Whether this incarnation has replaced the different incarnation that {@code boot} belongs to.
+     * Whether {@code boot} belongs to an earlier incarnation of this node's storage, which the
+     * present incarnation has replaced.
      */
     boolean hasReplaced(Boot boot) {
         return boot.number() >> COUNT_BITS < bootCount >> COUNT_BITS;
@@ -128,7 +133,10 @@ final class KnownBoots {
         return index < openings.size() && openings.get((int) index).equals(boot.opening());
     }
 
-    /** Whether enough peers have acknowledged this incarnation for the node to take part. */
+    /**
+     * Whether enough peers have acknowledged this incarnation of the storage for the node to send
+     * protocol messages.
+     */
     boolean isEstablished() {
         return established;
     }

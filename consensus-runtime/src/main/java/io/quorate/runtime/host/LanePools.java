@@ -17,8 +17,8 @@ final class LanePools implements LaneSource {
     private static final int STORAGE_THREADS = 2;
 
     /**
-     * Two more than the snapshots that may be written at once, so that threads remain for received
-     * snapshots.
+     * Two more threads than the number of snapshots that may be written at once, so that threads
+     * remain for snapshots received from peers.
      */
     private static final int BACKGROUND_THREADS = NodeBudget.SNAPSHOTS_MAX + 2;
 

@@ -11,10 +11,10 @@ public interface LaneSource extends AutoCloseable {
         return new LanePools(name, applyThreads);
     }
 
-    /** Lanes whose loop does not block. */
+    /** Creates lanes whose loop lane does not block. */
     Lanes lanes();
 
-    /** Lanes whose loop may block on the disk. */
+    /** Creates lanes whose loop lane may block on disk I/O. */
     Lanes blockingLanes();
 
     /** Lanes with threads of their own, for work of the node that must not wait for any group. */

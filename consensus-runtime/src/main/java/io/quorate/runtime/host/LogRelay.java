@@ -14,7 +14,9 @@ final class LogRelay implements LogListener {
     private volatile @Nullable CoreLoop<?> loop;
     private volatile @Nullable ConsensusError failure;
 
-    /** Connects the loop, and forwards a failure that the log has already reported. */
+    /**
+     * Sets the loop that gets the log's callbacks, and passes it any earlier failure of the log.
+     */
     void connect(CoreLoop<?> created) {
         loop = created;
         ConsensusError before = failure;

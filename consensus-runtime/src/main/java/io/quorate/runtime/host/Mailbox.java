@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 final class Mailbox<T> {
 
     /**
-     * If a burst adds more items than this, the loop lane's thread starts on them before the burst
-     * ends.
+     * If a {@link Burst} adds more items than this, the loop lane's thread starts to process them
+     * without waiting for the end of the burst.
      */
     private static final int POSTPONED_MAX = 128;
 
     /**
-     * If the first item has waited this long for the end of a burst, the next item wakes the loop
-     * lane.
+     * If the first item has waited this long for the end of a {@link Burst}, adding the next item
+     * wakes the loop lane.
      */
     private static final long POSTPONED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -43,7 +43,7 @@ final class Mailbox<T> {
     private long waitingWeight;
     private boolean scheduled = true;
 
-    /** Whether the work is scheduled for the end of a burst. */
+    /** Whether the processing of the waiting items is deferred to the end of a {@link Burst}. */
     private boolean postponed;
 
     private long postponedAt;

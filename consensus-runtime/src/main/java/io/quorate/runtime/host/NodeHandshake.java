@@ -71,8 +71,8 @@ public final class NodeHandshake {
     }
 
     /**
-     * Introduces this boot to the peers that do not know it, and reports the progress to the
-     * others.
+     * Introduces this boot to the peers that have not acknowledged it, and reports {@code
+     * progress}, the count of the storage's writes, to the other peers.
      */
     public void onTick(Collection<NodeId> peers, long progress) {
         peers.stream().filter(peer -> !isKnownTo(peer)).forEach(handshake::introduce);

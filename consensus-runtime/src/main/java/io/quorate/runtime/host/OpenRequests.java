@@ -167,8 +167,8 @@ final class OpenRequests<M> implements RequestEffect.Handler {
     /**
      * Executes the core's effects on requests, in order.
      *
-     * @param leasesEnded whether the same batch revoked all leases, including those of its own
-     *     reads
+     * @param leasesEnded whether the same batch of effects revoked all leases; this includes the
+     *     leases of the reads in {@code requestEffects}
      */
     void execute(List<RequestEffect> requestEffects, boolean leasesEnded) {
         leasesEnd = leasesEnded;
@@ -239,7 +239,10 @@ final class OpenRequests<M> implements RequestEffect.Handler {
         reads.applied(position);
     }
 
-    /** Records the time for leases. Call it before the core starts, and before each tick. */
+    /**
+     * Records the time of a tick, from which read leases are measured. Call it before the core
+     * starts, and before each tick.
+     */
     void ticked() {
         leases.ticked();
     }

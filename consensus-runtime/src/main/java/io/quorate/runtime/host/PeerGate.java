@@ -7,9 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides to which peers a replica may send. {@link BootHandshake} documents the methods. {@link
- * #OPEN} allows all peers. It is used where a {@link NodeHandshake} already makes this check for
- * all groups of the node.
+ * Decides to which peers a replica may send. {@link BootHandshake} documents the methods.
+ *
+ * <p>{@link #OPEN} allows all peers, and is used where a {@link NodeHandshake} already makes this
+ * check for all groups of the node.
  */
 interface PeerGate {
     PeerGate OPEN = new PeerGate() {};

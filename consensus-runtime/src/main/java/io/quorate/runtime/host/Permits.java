@@ -26,7 +26,7 @@ final class Permits {
         private volatile boolean isHeld;
         private boolean isClosed;
 
-        /** Whether other replicas may wait for this permit. */
+        /** Whether several replicas share these permits, so that others may be waiting for one. */
         boolean isShared() {
             return isShared;
         }

@@ -154,8 +154,8 @@ final class ProposalTable {
     }
 
     /**
-     * Even a waiting proposal times out as unknown: the core has received it, and may still propose
-     * it.
+     * Times out the late proposals with an unknown outcome. That includes those without a position
+     * yet: the core has received them, and may still propose them.
      */
     private static void expire(
             ArrayDeque<PendingProposal> queue, long nowNanos, ConsensusError why) {

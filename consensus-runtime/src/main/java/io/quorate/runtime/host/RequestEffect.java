@@ -87,7 +87,10 @@ sealed interface RequestEffect {
         }
     }
 
-    /** One method for each kind of effect, so the compiler finds a handler that forgets one. */
+    /**
+     * Handles effects, with one method for each kind, so that a handler that omits a kind does not
+     * compile.
+     */
     interface Handler {
         void onDecided(long position, long epoch, @Nullable Bytes command);
 

@@ -41,7 +41,7 @@ final class SerialLane implements Executor {
         }
     }
 
-    /** Returns whether the lane was idle. */
+    /** Queues a task unless the lane is closed, and returns whether the lane was open and idle. */
     private synchronized boolean enqueue(Runnable task) {
         if (isClosed) {
             return false;
@@ -70,7 +70,7 @@ final class SerialLane implements Executor {
         return waiting.poll();
     }
 
-    /** Returns whether more tasks wait. */
+    /** Records that the current task has ended, and returns whether more tasks are waiting. */
     private synchronized boolean end() {
         worker = null;
         if (isClosed) {

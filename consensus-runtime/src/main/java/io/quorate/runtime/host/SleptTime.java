@@ -6,14 +6,17 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Tracks the time for which a core slept, and so got no ticks. A core measures the age of its state
- * in ticks, so it underestimates that age by this time. The staleness bound of a read must be
- * corrected for that.
+ * Tracks the time for which an idle core slept (see {@link GroupSleep}), and so got no ticks. A
+ * core measures the age of its state in ticks, so it underestimates that age by the time slept. The
+ * staleness bound of a read must be corrected for that.
  */
 final class SleptTime {
     private final long tickNanos;
 
-    /** The time slept since the last contact that certainly happened while the core was awake. */
+    /**
+     * The time that the core has slept since its last contact with its leader or its quorum. Only a
+     * contact that certainly happened while the core was awake counts.
+     */
     private long sleptNanos;
 
     SleptTime(long tickNanos) {
@@ -21,6 +24,8 @@ final class SleptTime {
     }
 
     /**
+     * Called when the core goes to sleep.
+     *
      * @param hasContact whether the core has had contact with its leader or its quorum since it
      *     woke
      */
@@ -35,9 +40,9 @@ final class SleptTime {
     }
 
     /**
-     * Tightens the bound of a stale read, so that the caller's bound holds although the core did
-     * not count its sleep. Two bounds are safe, and the larger is used: the caller's bound minus
-     * the time slept, and the time since the core woke, capped at the caller's bound. If no time is
+     * Tightens the staleness bound of a read, to make up for the time in which the core slept and
+     * counted no ticks. Two bounds are safe, and the larger is used: the caller's bound minus the
+     * time slept, and the time since the core woke, capped at the caller's bound. If no time is
      * left, the read becomes linearizable.
      */
     ReadMode tighten(ReadMode.Stale stale, long awakeTicks) {

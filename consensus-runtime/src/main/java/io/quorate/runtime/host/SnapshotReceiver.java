@@ -248,8 +248,8 @@ final class SnapshotReceiver {
     }
 
     /**
-     * Publishes the draft, or discards it if a newer snapshot is stored. The log may already be
-     * released up to that newer snapshot.
+     * Publishes the received snapshot, or discards it if a newer snapshot is stored. The log may
+     * already be released up to that newer snapshot.
      */
     private void makeCurrent(Draft draft, long position) throws IOException {
         try (draft) {

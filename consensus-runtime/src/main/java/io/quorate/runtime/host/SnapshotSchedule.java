@@ -14,8 +14,9 @@ final class SnapshotSchedule {
     private static final long LARGE_LOG_BYTES = 512 << 20;
 
     /**
-     * How long writes must stop to count as a pause. After a shorter time, the next client would
-     * likely arrive just as all nodes take snapshots.
+     * How long the log must stay unchanged before writes count as paused, which makes a snapshot
+     * due earlier. With a shorter time, the next client would likely arrive just as all nodes take
+     * snapshots.
      */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 

@@ -56,7 +56,9 @@ final class SnapshotSender<M> {
         private final Bytes announcement;
         private final TransferTimer timer;
 
-        /** Null while a checkpoint is being exported. */
+        /**
+         * The opened snapshot to send; null while a checkpoint is still being exported as a stream.
+         */
         private @Nullable Stream stream;
 
         /**
@@ -67,7 +69,10 @@ final class SnapshotSender<M> {
 
         private boolean lastWindowRequested;
 
-        /** The offset of the window that waits for the storage lane; -1 if none does. */
+        /**
+         * The offset of the requested window of snapshot bytes whose read is queued on the storage
+         * lane; -1 if there is none.
+         */
         private final AtomicLong queuedOffset = new AtomicLong(-1);
 
         Outgoing(SnapshotInfo snapshot, Bytes announcement, long nowNanos) {
@@ -202,7 +207,10 @@ final class SnapshotSender<M> {
         return transfers.isEmpty() && brokenNanos.isEmpty();
     }
 
-    /** Called when a new snapshot replaces the current one, which cancels its export. */
+    /**
+     * Called when a new snapshot replaces the current one. That cancels any export of the replaced
+     * checkpoint as a stream.
+     */
     void onReplaced() {
         if (isAwaitingExport()) {
             brokenNanos = OptionalLong.of(lanes.nanoTime());
@@ -302,7 +310,8 @@ final class SnapshotSender<M> {
         }
         Stream stream = outgoing.stream;
         if (stream != null) {
-            // Closing deletes a replaced snapshot, which is slow if it is large.
+            // Closing the file deletes it if a newer snapshot has replaced it, and deleting a large
+            // file is slow.
             lanes.background(() -> close(stream.file()));
         }
         loop.step(new Input.SnapshotSent<>(from, outgoing.snapshot, complete));
@@ -318,8 +327,8 @@ final class SnapshotSender<M> {
         transfers.forEach(
                 (to, outgoing) -> {
                     boolean isReplaced = outgoing.stream == null && !isCurrent(outgoing.snapshot);
-                    // A peer that was still fetching would have repeated its request long before
-                    // this timeout.
+                    // After the timeout, the peer does not count as fetching: if it were, it would
+                    // have repeated its request long before.
                     outgoing.fetching &= !outgoing.timer.isTimedOut(now);
                     if (isReplaced || outgoing.isTimedOut(now, mayHaveOldPeers)) {
                         over.put(to, outgoing);

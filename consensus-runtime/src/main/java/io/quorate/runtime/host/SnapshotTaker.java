@@ -66,7 +66,10 @@ final class SnapshotTaker {
 
     private volatile @Nullable StateSnapshot held;
 
-    /** Identifies the attempt that holds the permit, until the state is captured. */
+    /**
+     * Identifies the snapshot attempt that holds one of the node's snapshot permits. Cleared once
+     * the state is captured.
+     */
     private volatile @Nullable Object preparing;
 
     private volatile boolean closed;
@@ -127,8 +130,9 @@ final class SnapshotTaker {
     }
 
     /**
-     * Acquires the snapshot permit, and captures the state. This runs on the apply lane, so that no
-     * permit is held while a slow state machine works through its backlog.
+     * Acquires one of the permits that limit the node's concurrent snapshots, and captures the
+     * state. This runs on the apply lane, so that no permit is held while a slow state machine
+     * works through its backlog.
      */
     private void prepareWithPermit() {
         Runnable granted =
@@ -143,8 +147,8 @@ final class SnapshotTaker {
     }
 
     /**
-     * Releases the permit after a timeout if the state machine blocks, so that the other groups can
-     * still take snapshots.
+     * Releases this group's snapshot permit after a timeout if the state machine blocks, so that
+     * the node's other groups can still take snapshots.
      */
     private void limitPermit() {
         if (permit.isShared()) {

@@ -28,7 +28,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
-    /** How much the log may grow while new snapshots wait for a peer that is fetching. */
+    /**
+     * The most that the log may grow while new snapshots are postponed because a peer is fetching
+     * the current one.
+     */
     static final long POSTPONED_BYTES_MAX = 512 << 20;
 
     private record AcceptedOffer(NodeId from, SnapshotInfo snapshot) {}
@@ -51,7 +54,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     /** Whether the core has requested a snapshot that has not started yet. */
     private boolean wanted;
 
-    /** The size of the log when a peer began to fetch. */
+    /** The size of the log when a peer began to fetch the current snapshot. */
     private long fetchedFromBytes;
 
     Snapshots(
@@ -140,7 +143,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         };
     }
 
-    /** Whether no snapshot work needs ticks. Taking a snapshot needs none. */
+    /**
+     * Whether this replica's snapshots need no ticks: none is waiting to start, and none is being
+     * sent or received. Writing a snapshot needs no ticks.
+     */
     boolean isIdle() {
         return !wanted && sender.isIdle() && receiver.isIdle();
     }
@@ -297,7 +303,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         taker.currentIs(snapshot);
         accepted.removeIf(offer -> offer.snapshot().position() <= snapshot.position());
         pipeline.restoredTo(snapshot.position());
-        // Queued as an effect, so that it follows the earlier decisions of this batch.
+        // Queue the jump to the snapshot's position as an effect, so that it follows the earlier
+        // decisions of this batch.
         effects.jumpTo(snapshot.position());
         effects.event(
                 EngineEvent.Kind.SNAPSHOT_INSTALLED,

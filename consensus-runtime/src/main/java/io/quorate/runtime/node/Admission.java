@@ -67,6 +67,8 @@ final class Admission {
     }
 
     /**
+     * Whether the replica accepts this message from a peer.
+     *
      * @param applied returns the replica's applied position
      */
     boolean admits(NodeId from, Frame frame, LongSupplier applied) {

@@ -33,7 +33,10 @@ final class Catalog {
     private final CatalogContents contents = new CatalogContents();
     private final ReplicaLog log;
 
-    /** The LSNs of the first and the last record of the latest rewrite. */
+    /**
+     * The LSN of the first record of the catalog's latest rewrite; {@link #rewrittenTo} is that of
+     * its last.
+     */
     private long rewrittenFrom;
 
     private long rewrittenTo;
@@ -175,7 +178,10 @@ final class Catalog {
         freeDropped();
     }
 
-    /** As {@link #remove}, for one closed log of a group. */
+    /**
+     * Durably removes one closed log from a group's entry, and then frees that log. After a
+     * failure, call it again.
+     */
     void removeLog(int group, int name) {
         synchronized (this) {
             Integer stored = get(group).logs().get(name);

@@ -29,8 +29,8 @@ final class CatalogContents {
     private final Map<Integer, StoredReplica> replicas = new ConcurrentHashMap<>();
 
     /**
-     * The {@link Lineage#life} of the last removed group, for each group number and hash of
-     * founders.
+     * The {@link Lineage#life} of the last removed group, for each group number and hash of the
+     * initial members and engine.
      */
     private final SortedMap<Founded, Integer> lives =
             new TreeMap<>(
@@ -60,13 +60,14 @@ final class CatalogContents {
 
     /**
      * The lineage for a new group. Its {@link Lineage#life} is one more than that of the last
-     * removed group with this number and these founders, or 1 if there was none.
+     * removed group with the same number and {@code founders} (the hash of the initial members and
+     * engine), or 1 if there was none.
      */
     Lineage next(int group, long founders) {
         return new Lineage(founders, lives.getOrDefault(new Founded(group, founders), 0) + 1);
     }
 
-    /** The record that stores or replaces an entry. */
+    /** The log record that adds a group's replica to the catalog, or replaces it. */
     static Bytes put(StoredReplica replica) {
         return Fields.write(
                 out -> {
@@ -75,7 +76,10 @@ final class CatalogContents {
                 });
     }
 
-    /** The record that removes an entry, and remembers its lineage as ended. */
+    /**
+     * The log record that removes a group from the catalog, and marks the {@link Lineage} {@code
+     * over} as ended.
+     */
     static Bytes remove(int group, Lineage over) {
         return life(REMOVED, group, over);
     }

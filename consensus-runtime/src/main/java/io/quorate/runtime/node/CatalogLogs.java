@@ -73,7 +73,7 @@ record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>
                 + ". If none has these data, name the group in removeGroups of this node's builder";
     }
 
-    /** Keeps the log of each generation that has not started yet. */
+    /** True for the log of a generation that has not started yet. */
     @Override
     public boolean isKept(int stored) {
         return catalog.all().stream()

@@ -18,12 +18,12 @@ final class GroupChanges {
         return watch;
     }
 
-    /** Call it after a group has opened, woken, stopped or closed. */
+    /** Marks a group as changed. Call it after the group has opened, woken, stopped or closed. */
     void mark(int group) {
         watches.forEach(watch -> watch.mark(group));
     }
 
-    /** The groups that one task has yet to visit. */
+    /** The changed groups that one periodic task has yet to visit. */
     static final class Watch {
         private BitSet marked = new BitSet();
 
@@ -40,7 +40,8 @@ final class GroupChanges {
         }
 
         /**
-         * Visits the marked groups in order. Those for which the visitor returns true stay marked.
+         * Visits the groups that are marked as changed, in order. Those for which the visitor
+         * returns true stay marked.
          */
         void visit(IntPredicate visitor) {
             take().stream().filter(visitor).forEach(this::mark);

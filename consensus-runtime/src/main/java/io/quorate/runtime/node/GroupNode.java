@@ -133,8 +133,9 @@ public final class GroupNode implements ReplicaRuntime.Node {
                                             + state.lastApplied()
                                             + "; give each group an empty one of its own");
                         }
-                        // A sole voter decides without receiving any message, so its lineage is
-                        // final at once, not only after the first message from a peer.
+                        // A new replica may adopt a peer's later Lineage until it first receives a
+                        // message. A sole voter decides without any message, so its Lineage is
+                        // final at once.
                         boolean decidesAlone =
                                 Membership.initial(members).voters().equals(List.of(node.self()));
                         node.catalog()

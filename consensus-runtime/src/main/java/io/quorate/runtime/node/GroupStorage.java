@@ -115,8 +115,8 @@ final class GroupStorage implements HostedStorage {
     }
 
     /**
-     * Does nothing. Renaming only serves to stop builds without engine changes from opening a
-     * storage, and those builds cannot open a shared storage anyway.
+     * Does nothing. Renaming only serves to lock out older builds that do not support engine
+     * changes, and those builds cannot open a shared storage anyway.
      */
     @Override
     public void rename(String engine) {}

@@ -127,8 +127,9 @@ final class GroupTransport implements Transport {
     }
 
     /**
-     * Does not wait for a delivery that is under way; the engines' router and the sessions refuse
-     * late deliveries themselves.
+     * Removes the listener, without waiting for a delivery that is under way. Both listeners, the
+     * {@code GenerationRouter} and the one for submitted commands, refuse late deliveries
+     * themselves.
      */
     @Override
     public void unlisten(int number) {

@@ -34,7 +34,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private volatile boolean hasMessage;
 
     /**
-     * The lanes for listeners that may block; created at the first such delivery. Guarded by this.
+     * The lanes that deliver messages to listeners that may block; created at the first such
+     * delivery. Guarded by this.
      */
     private @Nullable Lanes deliveries;
 

@@ -53,8 +53,8 @@ final class LeaderBalancer {
     private final Map<HostedGroup, Long> failedNanos = new HashMap<>();
 
     /**
-     * For each group whose applied position was below its decided position at the last tick: that
-     * applied position.
+     * The applied position at the last tick, for each group that had not applied all its decided
+     * commands then. If it has not moved by the next tick, the group counts as lagging.
      */
     private final Map<Integer, Long> behindAt = new HashMap<>();
 
@@ -65,8 +65,8 @@ final class LeaderBalancer {
     private final BitSet led = new BitSet();
 
     /**
-     * When the last round ended. The next round waits until heartbeats have reported the new
-     * counts.
+     * When the last round of leadership transfers ended. The next round waits until heartbeats have
+     * reported how many groups each node leads after it.
      */
     private long roundNanos;
 

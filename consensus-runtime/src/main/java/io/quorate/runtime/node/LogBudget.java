@@ -78,7 +78,7 @@ final class LogBudget {
     }
 
     /**
-     * Measures a group's log again, and returns whether the group is awake, so that its log may
+     * Measures a group's log again. Returns whether the group is awake, in which case its log may
      * grow.
      */
     private boolean update(int number) {

@@ -146,7 +146,10 @@ final class NodeLoop {
         }
     }
 
-    /** See {@link MemberRequests#send}. May be called on any thread. */
+    /**
+     * Sends a request to {@code members} until the result is completed or cancelled; see {@link
+     * MemberRequests#send}. May be called on any thread.
+     */
     CompletableFuture<NodeMessage.Granted> askLeader(
             List<Member> members, LongFunction<NodeMessage> request) {
         CompletableFuture<NodeMessage.Granted> outcome = new CompletableFuture<>();
@@ -214,12 +217,15 @@ final class NodeLoop {
         }
     }
 
-    /** Ends the heartbeats, so that the peers take over. May be called on any thread. */
+    /**
+     * Stops sending heartbeats, so that the peers take over as leaders of this node's groups. May
+     * be called on any thread.
+     */
     void stop() {
         isStopped = true;
     }
 
-    /** Call it after the lanes are closed. */
+    /** Fails the pending requests to other members. Call it after the lanes are closed. */
     void close() {
         memberRequests.close(new ConsensusError.Closed());
     }

@@ -92,8 +92,9 @@ sealed interface NodeMessage {
     }
 
     /**
-     * Grants a {@link Join} or a {@link Change}, with a position that was decided after it had
-     * taken effect.
+     * Grants a {@link Join} or a {@link Change}.
+     *
+     * @param position the position of a no-op that was decided after the request had taken effect
      */
     record Granted(long id, Lineage lineage, Founding founding, long position)
             implements NodeMessage {

@@ -99,12 +99,15 @@ final class PeerNode {
         return changedNanos;
     }
 
-    /** See {@link NodeMessage.Heartbeat#leading}. */
+    /**
+     * How many groups the peer leads, according to its last heartbeat; -1 if it takes no part in
+     * leader balancing.
+     */
     int leading() {
         return leading;
     }
 
-    /** See {@link NodeMessage.Heartbeat#lagging}. */
+    /** Whether the peer's last heartbeat says that it lags too far in this group to lead it. */
     boolean lagsIn(int group) {
         return lagging.contains(group);
     }
@@ -118,7 +121,10 @@ final class PeerNode {
         released.put(group, 2 * SILENT_TICKS);
     }
 
-    /** The released groups for the next heartbeat. */
+    /**
+     * Returns the groups that this node has stopped leading, to be listed in the next heartbeat,
+     * and counts down how long each stays listed.
+     */
     List<Integer> takeReleased() {
         List<Integer> groups = List.copyOf(released.keySet());
         released.replaceAll((group, ticks) -> isAlive ? ticks - 1 : ticks);

@@ -96,7 +96,7 @@ final class PeerNodes {
         return lists == 0 || lists == change;
     }
 
-    /** The address at which the transport reaches a node, if any list has it. */
+    /** The address at which the transport reaches a node, if any member list contains the node. */
     synchronized Optional<String> addressOf(NodeId node) {
         return Optional.ofNullable(addresses.get(node))
                 .map(counts -> counts.keySet().iterator().next());

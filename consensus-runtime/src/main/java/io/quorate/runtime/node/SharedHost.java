@@ -89,7 +89,7 @@ final class SharedHost implements GroupHost {
         runParked();
     }
 
-    /** Runs the task that waits for a wake-up or a message, if there is one. */
+    /** Runs the task that {@link #whenAwake} has registered, if there is one. */
     void runParked() {
         Runnable task = parked.get() == null ? null : parked.getAndSet(null);
         if (task != null) {

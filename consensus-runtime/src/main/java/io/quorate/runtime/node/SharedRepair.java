@@ -119,7 +119,10 @@ public final class SharedRepair {
         return Optional.ofNullable(groups.apply(CatalogLogs.groupOf(log)));
     }
 
-    /** See {@link ReplicaRuntime.Node#repairSnapshot}. */
+    /**
+     * Starts to replace a closed group's damaged snapshot with a peer's; see {@link
+     * ReplicaRuntime.Node#repairSnapshot}.
+     */
     Optional<CompletableFuture<Void>> repairSnapshot(StoredReplica replica) {
         for (int log : new TreeSet<>(replica.enginesByLog().keySet()).descendingSet()) {
             SnapshotStore store =

@@ -38,7 +38,7 @@ final class WakeScheduler {
 
     /**
      * While many groups are being opened, an election that no request needs is deferred for up to
-     * this many silence timeouts.
+     * this many times {@link SharedParts#timeoutNanos}.
      */
     private static final int DEFERRED_TIMEOUTS = 60;
 
@@ -51,8 +51,9 @@ final class WakeScheduler {
         WAITING,
 
         /**
-         * The group is due, but after the {@link #NOW} groups: for example, because the preferred
-         * node should have started its election and has not.
+         * The group is due for a wake-up, but only after the groups whose need is {@link #NOW}. For
+         * example, another node is the preferred one to start the group's election, but has not
+         * done so.
          */
         AFTER_OTHERS,
 
@@ -145,7 +146,8 @@ final class WakeScheduler {
                                 case NONE -> false;
                             };
                 });
-        // The preferred node wakes these groups in ascending order, so start from the other end.
+        // The node that is preferred to start these groups' elections wakes them in ascending
+        // order, so this node starts from the other end.
         Collections.reverse(others);
         urgent.addAll(others);
         urgent.stream()

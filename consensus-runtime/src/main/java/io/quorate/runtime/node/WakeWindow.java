@@ -14,12 +14,12 @@ final class WakeWindow {
     private static final int SIZE_MIN = 16;
     private static final int SIZE_MAX = 256;
 
-    /** A first response that takes more ticks than this is late. */
+    /** A woken group is late if its first response from a peer takes more ticks than this. */
     private static final int PROMPT_TICKS = 2;
 
     /**
-     * A group that has a leader and stays awake for more ticks than this is serving requests, and
-     * leaves the window.
+     * A woken group that has a leader and stays awake for more ticks than this is serving requests,
+     * and stops counting against the limit on woken groups.
      */
     private static final int LED_TICKS_MAX = 2 * PeerNode.SILENT_TICKS;
 
@@ -61,8 +61,8 @@ final class WakeWindow {
         woken.forEach(this::rate);
         woken.removeIf(WakeWindow::hasSettled);
         if (woken.isEmpty()) {
-            // Shrink the window while it is unused: the next peer to restart may be much slower,
-            // until its JVM has warmed up.
+            // Shrink the limit while no group is being woken: the next peer to restart may be much
+            // slower, until its JVM has warmed up.
             size = Math.max(SIZE_MIN, size / 2);
         }
     }

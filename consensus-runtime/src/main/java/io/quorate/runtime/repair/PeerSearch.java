@@ -176,8 +176,8 @@ final class PeerSearch<P extends Missing> {
         cursor.lsn = found.nextLsn();
         cursor.dueNanos = now;
         cursor.retryNanos = RETRY_NANOS;
-        // In the first search through a log, each step counts as progress, even if it finds
-        // nothing.
+        // During the first pass through a peer's log, each reply counts as progress, even if it has
+        // none of the missing commands.
         progressNanos = cursor.hasEnded ? progressNanos : now;
         if (cursor.lsn == 0) {
             cursor.hasEnded = true;

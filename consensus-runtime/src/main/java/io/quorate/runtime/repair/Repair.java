@@ -45,7 +45,10 @@ public final class Repair implements AutoCloseable {
     private final Consumer<String> progress;
     private final Map<Integer, PeerSearch<RepairPlan>> searches = new TreeMap<>();
 
-    /** The searches that may be incomplete. Only the first one sends requests. */
+    /**
+     * The searches for missing data at the peers, one for each log that may still be incomplete.
+     * Only the first one sends requests.
+     */
     private final ArrayDeque<PeerSearch<RepairPlan>> queue = new ArrayDeque<>();
 
     private final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
@@ -60,8 +63,8 @@ public final class Repair implements AutoCloseable {
     }
 
     /**
-     * As {@link #Repair(DamagedStorage, RepairLink, Consumer)}, for a shared storage if there is a
-     * directory.
+     * Like {@link #Repair(DamagedStorage, RepairLink, Consumer)}. If {@code directory} is present,
+     * the storage is shared by many groups, and the directory lists their logs.
      */
     public Repair(
             DamagedStorage storage,
@@ -163,8 +166,8 @@ public final class Repair implements AutoCloseable {
     }
 
     /**
-     * The lowest position of a peer's snapshot that would supply the missing data; 0 if nothing is
-     * missing.
+     * The lowest position that a peer's snapshot must have to supply the missing data; 0 if nothing
+     * is missing.
      */
     public long awaitedPosition() {
         return incomplete().map(search -> search.plan().snapshotMin()).orElse(0L);

@@ -34,7 +34,7 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
     private final DamagedStorage storage;
     private final int name;
 
-    /** The storage's number for the log. */
+    /** The number under which this node's storage keeps the log. */
     private final int log;
 
     private final LogFormat format;

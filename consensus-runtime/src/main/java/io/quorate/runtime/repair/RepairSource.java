@@ -64,8 +64,8 @@ final class RepairSource {
     }
 
     /**
-     * Serves only commands, because this node's state may be wrong. Call it before the first
-     * request.
+     * Makes this source serve only commands and no snapshots, because this node's state may be
+     * wrong. Call it before the first request.
      */
     void withholdSnapshots() {
         withholdsSnapshots = true;

@@ -82,7 +82,10 @@ public final class RepairableGroup {
         return StoredGroup.open(owned -> openStorage(owned, repaired), context, group);
     }
 
-    /** As {@link #open}, but only if the storage belongs to the engine that {@code owned} names. */
+    /**
+     * Opens the storage as {@link #open} does, but only if it is marked with the engine name in the
+     * context {@code owned}.
+     */
     public Storage openStorage(StorageContext owned, Consumer<String> repaired) {
         opened = RepairableStorage.open(owned, this::formats, repaired);
         return opened.storage();

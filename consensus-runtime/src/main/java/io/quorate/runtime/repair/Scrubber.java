@@ -55,7 +55,7 @@ public final class Scrubber implements AutoCloseable {
         /** Proposes a no-op command. */
         void proposeBlank();
 
-        /** As {@link #proposeBlank()}, to the group that writes a log. */
+        /** As {@link #proposeBlank()}, in the group that owns the given log. */
         default void proposeBlank(int log) {
             proposeBlank();
         }
@@ -88,7 +88,7 @@ public final class Scrubber implements AutoCloseable {
     private final Holdings holdings;
     private final IntFunction<Optional<ConsensusEngine>> engines;
 
-    /** The engine of a storage of one group. */
+    /** The engine, if the storage holds only one group; empty if many groups share it. */
     private final Optional<ConsensusEngine> onlyEngine;
 
     /** The snapshots that are being fetched, and the callers that wait for them. */
@@ -115,9 +115,10 @@ public final class Scrubber implements AutoCloseable {
     }
 
     /**
-     * Creates a scrubber for a shared storage.
+     * Creates a scrubber for a storage that many groups share.
      *
-     * @param engines the running engine of a log, by the log's name
+     * @param engines returns the running engine of a log, given the number that identifies the log
+     *     on all nodes (see {@link LogDirectory})
      */
     public Scrubber(
             RepairableStorage storage,
@@ -353,7 +354,7 @@ public final class Scrubber implements AutoCloseable {
         }
     }
 
-    /** Closes the link's lanes. Call it before closing the storage. */
+    /** Stops the lanes on which the scrubber runs. Call it before closing the storage. */
     @Override
     public void close() {
         link.close();

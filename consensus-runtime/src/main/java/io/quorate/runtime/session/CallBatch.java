@@ -9,7 +9,7 @@ import java.util.List;
 final class CallBatch {
 
     /**
-     * The size limit of a batch. The results of a run arrive together, so without it a small
+     * The size limit of a batch. The results of a batch arrive together, so without a limit a small
      * command would wait for many large ones.
      */
     private static final int BYTES_MAX = 256 << 10;
@@ -29,7 +29,10 @@ final class CallBatch {
         add(submission);
     }
 
-    /** Adds a submission of the same session, if it is the next one and there is room. */
+    /**
+     * Adds a submission of the same session, if {@code sequence} is the next number and there is
+     * room.
+     */
     boolean tryAdd(long sequence, Submission submission) {
         boolean fits =
                 sequence == first + submissions.size()

@@ -52,7 +52,8 @@ final class Deduplicator {
     private volatile boolean hasPlainCommands;
 
     /**
-     * @param onBlank receives the position of each blank command
+     * @param onBlank receives the position of each blank command, a no-op that the state machine
+     *     does not see
      */
     Deduplicator(SessionRows rows, Listener listener, LongConsumer onBlank) {
         this.onBlank = onBlank;
@@ -204,7 +205,8 @@ final class Deduplicator {
 
     /** Executes calls that differ only in their sequence numbers and their commands. */
     private List<Bytes> executeRun(SessionCommand.Call first, List<Decision> run, State state) {
-        // Each call removes some expired sessions and keys, as it would if it were applied alone.
+        // Advance once per call in the run. Each advance removes some expired sessions and
+        // idempotency keys, and the result must not depend on batching.
         for (int i = 1; i < run.size(); i++) {
             advance(first.timeMillis());
         }

@@ -27,7 +27,8 @@ final class DurableSessions implements StateMachine {
 
     /**
      * @param rows must track the changes of {@code deduplicator}
-     * @param marker sets the marker {@link PositionMarker#firstSession}
+     * @param marker stores the position from which the state depends on sessions; see {@link
+     *     PositionMarker#firstSession}
      */
     DurableSessions(
             DurableStateMachine state,
@@ -78,8 +79,9 @@ final class DurableSessions implements StateMachine {
             state.restore(position, snapshot.state());
         } else {
             // The snapshot has session rows in front of the state, so it dates from before the
-            // application became a DurableStateMachine. Set the marker first: if a crash keeps the
-            // restored state but loses the rows, the next start then detects that.
+            // application became a DurableStateMachine. First record durably that the state depends
+            // on sessions: if a crash keeps the restored state but loses the rows, the next start
+            // then detects the loss.
             marker.accept(position);
             state.restore(position, snapshot.state());
             Map<Bytes, Optional<Bytes>> added = new HashMap<>();

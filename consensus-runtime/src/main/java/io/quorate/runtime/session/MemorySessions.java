@@ -31,7 +31,8 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     private long lastSessionCommand;
 
     /**
-     * @param marker sets the marker {@link PositionMarker#firstSession}
+     * @param marker stores the position from which the state depends on sessions; see {@link
+     *     PositionMarker#firstSession}
      */
     MemorySessions(StateMachine state, Deduplicator deduplicator, LongConsumer marker) {
         this.state = state;

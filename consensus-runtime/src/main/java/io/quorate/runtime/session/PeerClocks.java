@@ -67,7 +67,7 @@ final class PeerClocks {
         this.time = new GroupTime(readings, applied);
     }
 
-    /** Asks the members whose readings are missing or old. */
+    /** Requests a wall-clock reading from each member whose reading is missing or old. */
     void poll(Membership members, long nowNanos) {
         for (Member member : members.members()) {
             NodeId peer = member.id();
@@ -149,7 +149,10 @@ final class PeerClocks {
         return !hasAnswered(node) && context.host().isEmpty();
     }
 
-    /** Whether a node has reported a state that survives restarts, but cannot store sessions. */
+    /**
+     * Whether a node has reported that its state machine is durable but cannot store sessions, and
+     * so would lose them in a restart.
+     */
     boolean lacksRows(NodeId node) {
         return lacksRows.getOrDefault(node, false);
     }

@@ -32,8 +32,9 @@ final class PositionMarker {
     }
 
     /**
-     * The marker for the position from which the state depends on sessions that are kept in memory.
-     * A state that restarts at or after this position without its sessions must not continue.
+     * The marker for the first position at which the state depends on client sessions that are kept
+     * in memory. A state that restarts at or after this position without its sessions must not
+     * continue.
      */
     static PositionMarker firstSession(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_SESSION_KEYS + context.group());
@@ -41,7 +42,7 @@ final class PositionMarker {
 
     /**
      * The marker for the first {@link SessionCommand.Blank}. That command proves that all members
-     * understand session commands, but does not change the state, so it is recorded here.
+     * understand session commands. It leaves no trace in the state, so this marker records it.
      */
     static PositionMarker firstBlank(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_BLANK_KEYS + context.group());

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
-    /** The parts that need the engine. */
+    /** The engine, and the parts that can be created only once the engine exists. */
     private record Running(
             ConsensusEngine engine,
             SessionProposer proposer,
@@ -46,7 +46,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private final PeerClocks clocks;
     private final StateMachine stateMachine;
 
-    /** Whether the state survives restarts, but cannot store sessions. */
+    /** Whether the state machine survives restarts, but cannot store sessions. */
     private final boolean lacksRows;
 
     private volatile @Nullable Running running;
@@ -169,8 +169,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     }
 
     /**
-     * Completes a command with the locally applied outcome if that outcome is too large for an
-     * envelope, because the leader cannot send it then.
+     * Completes a submitted command with the outcome from this node's own state machine if that
+     * outcome is too large for an envelope, because the leader cannot send such an outcome.
      */
     private void onApplied(long session, long sequence, Bytes outcome) {
         if (!link.fits(outcome) && running != null) {

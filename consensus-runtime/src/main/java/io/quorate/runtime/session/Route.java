@@ -78,8 +78,8 @@ final class Route {
     }
 
     /**
-     * Sends commands. If this node leads, the callback gets their outcomes; a peer replies through
-     * the link.
+     * Sends commands to {@code leader}. If that is this node, {@code callback} gets their outcomes;
+     * otherwise the outcomes arrive later, in a message over the {@link SubmitLink}.
      */
     void send(NodeId leader, Run commands, Consumer<Run> callback) {
         if (isLocal(leader)) {

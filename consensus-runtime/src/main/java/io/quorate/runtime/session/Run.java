@@ -18,14 +18,17 @@ record Run(long session, long first, List<Bytes> bodies) {
         return new Run(session, sequence, List.of(body));
     }
 
-    /** Whether a command or outcome with these numbers may be appended. */
+    /** Whether a command or outcome with this session and sequence number may be appended. */
     boolean isContinuedBy(long nextSession, long sequence) {
         return nextSession == session
                 && sequence == first + bodies.size()
                 && bodies.size() < LENGTH_MAX;
     }
 
-    /** Returns a run with the same numbers, and one outcome for each command. */
+    /**
+     * Returns a run with the same session and sequence numbers, which holds one outcome for each
+     * command.
+     */
     Run answeredBy(List<Bytes> outcomes) {
         Invariant.check(
                 outcomes.size() == bodies.size(),

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 sealed interface SessionCommand {
 
     /**
-     * The prefix of these commands, of special outcomes, and of snapshots that contain sessions.
+     * The prefix that identifies session commands, special outcomes, and snapshots that contain
+     * sessions.
      */
     Bytes MARK = Bytes.wrap(new byte[] {0, -11, 83, 117, 98, 45, -62, 113});
 
@@ -113,7 +114,10 @@ sealed interface SessionCommand {
         }
     }
 
-    /** An idempotency key, with the {@link SubmitLimits} of the submitting replica. */
+    /**
+     * An idempotency key ({@code name}), with the submitting replica's {@link SubmitLimits} on the
+     * lifetime and the number of such keys.
+     */
     record Key(long lifetimeMillis, int keysMax, Bytes name) {
         Key extendedBy(long millis) {
             return new Key(lifetimeMillis + millis, keysMax, name);
@@ -134,13 +138,13 @@ sealed interface SessionCommand {
         return count;
     }
 
-    /** Writes the mark and the kind, and returns a buffer for the rest of the bytes. */
+    /** Writes {@link #MARK} and the kind byte, and returns a buffer for the rest of the bytes. */
     static ByteBuffer header(byte kind, byte[] bytes) {
         return ByteBuffer.wrap(bytes).putLong(MARK_BITS).put(kind);
     }
 
     /**
-     * Decodes a marked command.
+     * Decodes a command that begins with {@link #MARK}.
      *
      * @throws RuntimeException if a newer build wrote it. The replica must stop, not skip the
      *     command, because other replicas may apply it

@@ -88,10 +88,10 @@ final class SessionProposer {
     }
 
     /**
-     * Whether an earlier decided command proves that all members support the next one, so that they
-     * need not be checked.
+     * Whether an earlier decided command proves that every member's build supports the command
+     * about to be proposed, so that the members need not be checked.
      *
-     * @param needsRows whether the next command needs stored sessions, which a no-op does not
+     * @param needsRows whether that command needs stored sessions, which a no-op does not
      */
     private boolean isChecked(boolean needsRows) {
         return deduplicator.isInUse() || (!needsRows && clocks.wasBlankDecided());

@@ -14,16 +14,21 @@ import java.util.Optional;
  */
 final class SessionRows implements SessionTable.Changes {
 
-    /** The format's version, and the group's time. This row exists once a session was opened. */
+    /**
+     * The kind of the row that holds the format's version and the group's time. This row exists
+     * once a session was opened.
+     */
     static final byte TIME = 't';
 
-    /** A session, by its ID. */
+    /** The kind of a row that holds a session, keyed by its ID. */
     static final byte SESSION = 's';
 
-    /** An outcome, by session ID and sequence number. */
+    /**
+     * The kind of a row that holds a command's outcome, keyed by session ID and sequence number.
+     */
     static final byte OUTCOME = 'o';
 
-    /** An idempotency key, by its name. */
+    /** The kind of a row that holds an idempotency key, keyed by its name. */
     static final byte KEY = 'k';
 
     static final Bytes TIME_KEY = Bytes.wrap(new byte[] {TIME});
@@ -31,7 +36,10 @@ final class SessionRows implements SessionTable.Changes {
     private static final Bytes KEY_PREFIX = Bytes.wrap(new byte[] {KEY});
     private static final byte VERSION = 1;
 
-    /** False for a state in memory, whose rows are written only with a snapshot. */
+    /**
+     * Whether changed rows are tracked. False for an in-memory state machine, whose rows are
+     * written only with a snapshot.
+     */
     private final boolean tracksChanges;
 
     private Map<Bytes, Optional<Bytes>> changed = new LinkedHashMap<>();

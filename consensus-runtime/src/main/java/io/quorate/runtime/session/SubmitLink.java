@@ -31,9 +31,9 @@ final class SubmitLink {
     enum Kind {
         /** Session commands for the leader to propose. */
         COMMAND,
-        /** Their encoded {@link Outcome}s. */
+        /** The encoded {@link Outcome}s of forwarded commands. */
         OUTCOME,
-        /** The sender's wall clock; it asks for the receiver's. */
+        /** A reading of the sender's wall clock, with a request for a reading of the receiver's. */
         CLOCK_REQUEST,
         /** The sender's wall clock. */
         CLOCK
@@ -52,8 +52,9 @@ final class SubmitLink {
     private final Transport transport;
 
     /**
-     * The runs that wait to be sent, by destination. Every thread that adds a run also flushes that
-     * destination, so no run has to wait for another thread's burst to end. Guarded by itself.
+     * The commands and other items that wait to be sent, by destination. Every thread that adds
+     * some also flushes that destination, so nothing has to wait for another thread's {@link Burst}
+     * to end. Guarded by itself.
      */
     private final Map<Destination, List<Run>> unsent = new HashMap<>();
 

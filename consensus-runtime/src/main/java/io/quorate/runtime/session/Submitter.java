@@ -243,7 +243,10 @@ final class Submitter {
         return retry.sent(view.leader(), route.isLocal(view.leader()), view.atNanos());
     }
 
-    /** Adds an action that sends the batch. The batch may grow until the lock is released. */
+    /**
+     * Adds an action that sends {@code batch}. The action runs after the submitter's lock is
+     * released, so commands can be added to the batch until then.
+     */
     private CallBatch send(CallBatch batch, Route.View view, List<Runnable> actions) {
         actions.add(() -> route.send(view.leader(), batch.encode(), this::onOutcomes));
         return batch;

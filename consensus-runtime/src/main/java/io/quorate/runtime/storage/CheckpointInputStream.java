@@ -65,7 +65,10 @@ final class CheckpointInputStream extends InputStream {
         return read;
     }
 
-    /** Closes the pipe, which fails the export's next write, and waits for the export to exit. */
+    /**
+     * Closes the pipe, which fails the next write of the thread that exports the checkpoint, and
+     * waits for that export to end.
+     */
     @Override
     public void close() throws IOException {
         in.close();

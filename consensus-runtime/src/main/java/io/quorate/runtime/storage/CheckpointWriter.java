@@ -128,7 +128,10 @@ final class CheckpointWriter implements AutoCloseable {
         }
     }
 
-    /** Releases the copies, which removes those that no snapshot retains. */
+    /**
+     * Drops this writer's references to the copied files, which deletes those that no snapshot
+     * uses.
+     */
     @Override
     public void close() {
         retained.forEach(files::release);

@@ -125,8 +125,8 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
             throw refusal(disk, "its engine cannot repair a log");
         }
         survey.run(mark);
-        // The survey has proved that the copies of the metadata files are up to date, even if the
-        // sync marker is lost.
+        // The LogSurvey has succeeded, which proves that the redundant copies of the metadata files
+        // are up to date, even if the SyncedMark file is lost.
         redundancy.restoreFromCopies();
         NoteFile.checkAll(disk, incarnation());
         snapshots.putAll(FileSnapshotStore.openAll(disk, redundancy));

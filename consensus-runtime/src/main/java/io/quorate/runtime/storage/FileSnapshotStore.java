@@ -248,8 +248,8 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     /**
-     * Retains and returns the copies that the next checkpoint of this format may share. The caller
-     * must release them.
+     * Retains and returns the stored files of the current checkpoint, which the next checkpoint of
+     * this format may reuse. The caller must release them.
      */
     synchronized List<CheckpointIndex.Copy> retainCopies(String format) {
         if (current == null
@@ -338,7 +338,7 @@ final class FileSnapshotStore implements SnapshotStore {
         }
         PublishedSnapshot before = current;
         current = new PublishedSnapshot(disk, files, name, info, index);
-        // A damage mark carries over to the new snapshot if it shares files with the old one.
+        // The new snapshot still counts as damaged if the old one did, and the two share files.
         isDamaged &= before != null && !Collections.disjoint(before.copies(), current.copies());
         redundancy.snapshotIs(group, info);
         Optional.ofNullable(export).ifPresent(SnapshotExport::cancel);
@@ -407,8 +407,8 @@ final class FileSnapshotStore implements SnapshotStore {
         SnapshotExport running = export;
         PublishedSnapshot stream = running == null ? null : running.stream().orElse(null);
         if (running != null && stream != null && stream.info().equals(info)) {
-            // Holding the export does not keep it active; only reading it does. See
-            // SnapshotExport.isActive.
+            // Holding the exported checkpoint does not count as activity, which would delay new
+            // snapshots; only reading it does. See SnapshotExport.isActive.
             stream.acquire();
             return new HeldSnapshot(stream, running::touch);
         }
@@ -440,7 +440,7 @@ final class FileSnapshotStore implements SnapshotStore {
         }
     }
 
-    /** Acquires the current snapshot or its export, whichever {@code info} describes. */
+    /** Acquires the snapshot that {@code info} describes: the current one, or its exported copy. */
     private synchronized PublishedSnapshot acquire(SnapshotInfo info) throws IOException {
         checkOpen();
         PublishedSnapshot snapshot = current;

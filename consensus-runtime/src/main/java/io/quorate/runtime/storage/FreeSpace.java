@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /** Measures free disk space, and recognizes errors caused by a full disk. */
 final class FreeSpace {
 
-    /** The reserve for the log and the state that snapshots must not use. */
+    /** The disk space that is reserved for the log and the state. Snapshots must not use it. */
     private static final long RESERVE_BYTES = 256L << 20;
 
     /** On a small disk, the reserve is the disk's size divided by this number. */

@@ -169,7 +169,8 @@ final class GroupLog {
     }
 
     /**
-     * Checks that records enter batches without gaps, which the next start would treat as damage.
+     * Checks that records enter write batches in LSN order without gaps. Recovery would treat a gap
+     * as damage.
      *
      * @param lsn the record that is being added to a batch
      */

@@ -6,8 +6,8 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The location of a byte in a log: the storage's incarnation, the segment, and the offset within
- * it.
+ * The location of a byte in a log: the storage's random ID ({@code incarnation}), the segment, and
+ * the offset within the segment.
  */
 record LogLocation(UUID incarnation, long segment, long offset) {
 

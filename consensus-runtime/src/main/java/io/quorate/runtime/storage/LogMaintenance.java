@@ -25,7 +25,8 @@ final class LogMaintenance {
     private final AtomicBoolean isReclaimQueued = new AtomicBoolean();
 
     /**
-     * Whether removing segments must be retried, because the disk was too full for a new manifest.
+     * Whether to remove unneeded segments after the next commit, for example because the last
+     * attempt found the disk too full for a new manifest.
      */
     private volatile boolean reclaimDue;
 
@@ -45,7 +46,10 @@ final class LogMaintenance {
         this.idleWatch = new IdleWatch(lanes.filesLater(), () -> inBackground(this::removeRetired));
     }
 
-    /** Queues the work that a commit has made due. Does not wait for any file. */
+    /**
+     * Queues the maintenance that is due after a group commit to the log. Does not wait for file
+     * I/O.
+     */
     void afterCommit() {
         idleWatch.onCommit();
         if (files.wantsSpare()) {

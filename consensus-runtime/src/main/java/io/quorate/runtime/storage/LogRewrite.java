@@ -37,7 +37,8 @@ final class LogRewrite implements AutoCloseable {
         this.redundancy = redundancy;
         this.segmentBytes = segmentBytes;
         this.lastBatch = lastBatch;
-        // Remove the outlines of an earlier attempt, which may describe different batches.
+        // Remove the outline files of an earlier attempt at this rewrite, which may describe
+        // different batches.
         redundancy.remove(name -> OutlineFiles.isUnlisted(name, old));
     }
 
@@ -96,7 +97,7 @@ final class LogRewrite implements AutoCloseable {
         }
     }
 
-    /** Switches the manifest to the new segments. The next start removes the old ones. */
+    /** Switches the manifest to the new segments. The old ones are removed at the next startup. */
     void commit() throws IOException {
         if (!isBegun) {
             beginBatch(0);

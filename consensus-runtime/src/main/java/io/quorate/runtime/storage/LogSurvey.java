@@ -42,8 +42,8 @@ final class LogSurvey implements AutoCloseable {
     private final Set<Long> unreadableTails = new HashSet<>();
 
     /**
-     * The records of a shared log, collected until all are read. They are out of order, since a
-     * relocated record follows later ones.
+     * The records of a log in a {@link SharedStorage}, collected until all are read. They are found
+     * out of order, since {@link Relocation} copies old records to the end of the log.
      */
     private final TreeMap<Integer, TreeMap<Long, Surveyed>> unordered = new TreeMap<>();
 
@@ -87,8 +87,8 @@ final class LogSurvey implements AutoCloseable {
     }
 
     /**
-     * Whether only zeros follow the last known batch. Without the sync marker, any other bytes may
-     * be a synced batch whose outline was lost.
+     * Whether only zeros follow the last known batch. If the sync marker is lost, any other bytes
+     * may be the remains of a synced batch that is also missing from the outline files.
      */
     private boolean isBlankAfterEnd() throws IOException {
         for (Segment segment : segments.tailMap(end.segment()).values()) {
@@ -152,7 +152,10 @@ final class LogSurvey implements AutoCloseable {
         }
     }
 
-    /** Adds the batch at an offset to the survey, and returns whether there is one. */
+    /**
+     * Adds the batch at offset {@code at} of segment {@code number} to the survey, and returns
+     * whether there is such a batch.
+     */
     private boolean take(long number, long at, OutlineFormat.@Nullable Batch outlined)
             throws IOException {
         Segment segment = segments.get(number);
@@ -245,8 +248,9 @@ final class LogSurvey implements AutoCloseable {
                     "the last batch is lost together with its outline");
         }
         if (!stored.upperBound().isClosed() || !stored.mark().equals(end)) {
-            // If a crash interrupted the end of a repair, the marker still refers to the replaced
-            // segments, so its upper bound does not apply.
+            // If a crash interrupted the end of a repair, the sync marker still refers to the
+            // segments that the repair replaced. Its upper bound for the end of the log does not
+            // apply then.
             long upperBound = stored.upperBound().segment();
             checkTail(
                     stored.mark().segment() < manifest.firstSegment()
@@ -256,8 +260,9 @@ final class LogSurvey implements AutoCloseable {
     }
 
     /**
-     * Throws unless the end of the log is undamaged. A crash may have lost the newest sync marker
-     * and outlines, so only the segments themselves can show where the log ends.
+     * Throws unless the end of the log is undamaged. A crash may have lost the newest writes to the
+     * sync marker and the outline files, so only the segments themselves can show where the log
+     * ends.
      */
     private void checkTail(long upperBound) throws IOException {
         long from = Math.max(end.segment(), manifest.firstSegment());

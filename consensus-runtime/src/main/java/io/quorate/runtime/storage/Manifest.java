@@ -83,7 +83,8 @@ record Manifest(
                 "the log begins with segment %d, and is to begin with %d",
                 firstSegment,
                 first);
-        // A shared log forgets a destroyed group once all its records are gone.
+        // A shared log forgets a destroyed group once all its records are gone, so there a group
+        // may be missing from newReleased.
         released.forEach(
                 (group, lsn) ->
                         checkReleased(
@@ -94,8 +95,8 @@ record Manifest(
     }
 
     /**
-     * A release can never be undone: the records may be gone, so the next start must not expect
-     * them.
+     * Checks that a group's released LSN does not decrease: the released records may be gone, so
+     * the next start must not expect them.
      */
     private static void checkReleased(int group, long before, @Nullable Long now) {
         Invariant.check(

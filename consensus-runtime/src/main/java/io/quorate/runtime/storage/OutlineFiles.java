@@ -113,7 +113,8 @@ final class OutlineFiles {
         try {
             sync(segments);
         } catch (FileSystemException notOpened) {
-            // Only opening failed, so a retry is safe. A failed sync throws a plain IOException.
+            // This exception means that a file could not be opened, so a retry is safe. A failed
+            // sync would have thrown a plain IOException.
             LOG.debug("the outlines of segments {} are synced later", segments, notOpened);
             synchronized (this) {
                 unsynced.addAll(segments);
@@ -138,7 +139,8 @@ final class OutlineFiles {
 
     /**
      * Removes a file whose sync failed on a full disk. A later sync would not write the lost bytes,
-     * so {@link LogScrub} must recreate the file. Blocks appends, which may still go to this file.
+     * so {@link LogScrub} must recreate the file. Holds the lock that appends take, since they may
+     * still be writing to this file.
      */
     private synchronized void removeUnsyncable(long segment) throws IOException {
         try {

@@ -42,11 +42,12 @@ final class OutlineFormat {
     private OutlineFormat() {}
 
     /**
-     * A record's location in its segment, and its outline, which is empty if the record has none.
+     * A record's location in its segment, and its outline (the record without its commands), which
+     * is empty if the record has none.
      */
     record Outlined(WalBatchReader.Item item, Bytes outline) {}
 
-    /** The entry of a batch. */
+    /** The entry of an outline file that describes one synced batch of log records. */
     record Batch(long number, long at, long end, Bytes body) {
 
         List<Outlined> records() {
@@ -69,7 +70,7 @@ final class OutlineFormat {
         }
     }
 
-    /** The intact entries of a file, by the offset of their batch. */
+    /** The intact entries of an outline file, keyed by their batch's offset in the log segment. */
     static NavigableMap<Long, Batch> read(byte[] file, UUID incarnation, long segment) {
         ByteBuffer in = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
         NavigableMap<Long, Batch> batches = new TreeMap<>();
@@ -105,7 +106,9 @@ final class OutlineFormat {
         return (int) crc.getValue();
     }
 
-    /** Encodes entries one at a time, reusing its buffer. Not thread-safe. */
+    /**
+     * Encodes the entries of an outline file one at a time, reusing its buffer. Not thread-safe.
+     */
     static final class Writer {
 
         private ByteBuffer buffer = WalFormat.allocate(WalFormat.SECTOR).position(ENTRY_HEADER);
@@ -119,8 +122,8 @@ final class OutlineFormat {
         }
 
         /**
-         * Returns the entry for the records added since the last call. The buffer is valid until
-         * the next {@link #add}.
+         * Returns the outline file's entry for the records added since the last call. The buffer is
+         * valid until the next {@link #add}.
          */
         ByteBuffer finish(LogLocation location, long number, long end) {
             int size = buffer.position();

@@ -35,7 +35,10 @@ final class PublishedSnapshot {
      */
     private boolean kept = true;
 
-    /** Retains the copies that {@code index} lists, until the snapshot is removed. */
+    /**
+     * Creates the snapshot. The checkpoint files that {@code index} lists are kept until the
+     * snapshot is removed.
+     */
     PublishedSnapshot(
             Disk disk,
             CheckpointFiles files,

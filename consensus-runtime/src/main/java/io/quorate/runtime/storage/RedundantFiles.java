@@ -21,10 +21,10 @@ import java.util.function.Predicate;
  * Maintains the data that a repair needs: the outlines of all records (the records without their
  * commands), and copies of the manifest, the metadata records and the snapshot headers.
  *
- * <p>Invariant: this data is trusted only if the {@link SyncedMark} has a known upper bound, or if
- * the marker is lost and the last batch has an outline. Any writer that does not maintain this
- * data, such as a node with repair disabled, clears the upper bound before it changes anything
- * else.
+ * <p>Invariant: this data is trusted only if the {@link SyncedMark} holds an upper bound for the
+ * end of the log, or if the {@code SyncedMark} is lost and the last batch has an outline. Any
+ * writer that does not maintain this data, such as a node with repair disabled, clears the upper
+ * bound before it changes anything else.
  */
 final class RedundantFiles implements Redundancy {
 

@@ -24,13 +24,18 @@ final class Relocation {
      */
     private static final int CHEAP_DIVISOR = 8;
 
-    /** The most bytes that one step copies. New appends of the groups queue behind these copies. */
+    /**
+     * The most bytes of records that one {@link #step} copies. New appends of the groups queue
+     * behind these copies.
+     */
     private static final long STEP_BYTES = 1 << 20;
 
     private final SegmentFiles files;
     private final CommitLane lane;
 
-    /** The log that the last copy of the current step belongs to; null if no step is running. */
+    /**
+     * The log of the record that the current {@link #step} copied last; null if no step is running.
+     */
     private volatile @Nullable GroupLog awaited;
 
     private long damagedSegment;
@@ -45,7 +50,10 @@ final class Relocation {
         }
     }
 
-    /** Nothing is copied while this record keeps the oldest segment in use. */
+    /**
+     * A record of the oldest segment that is too large to be copied; null if there is none. While
+     * it is needed, that segment cannot be freed, so nothing is copied.
+     */
     private @Nullable Oversized oversized;
 
     Relocation(SegmentFiles files, CommitLane lane) {
@@ -54,8 +62,8 @@ final class Relocation {
     }
 
     /**
-     * Whether the copies of a step have become durable, so that the next step is due. May be called
-     * on any thread.
+     * Whether the records that the last {@link #step} copied have become durable, so that the next
+     * step is due. May be called on any thread.
      */
     boolean hasFinishedStep() {
         GroupLog last = awaited;
@@ -63,10 +71,10 @@ final class Relocation {
     }
 
     /**
-     * Copies the next part of the oldest segment, if that is due.
+     * Copies the next records of the oldest segment to the log's end, if that is due.
      *
-     * @return whether the copies are durable already, so that no commit will report the end of the
-     *     step
+     * @return whether the copies are durable already; then no later commit of the log will signal
+     *     that the next step is due
      */
     boolean step(List<GroupLog> logs) {
         if (awaited != null && !hasFinishedStep()) {

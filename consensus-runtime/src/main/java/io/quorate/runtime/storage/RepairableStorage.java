@@ -88,7 +88,7 @@ public final class RepairableStorage implements Holdings {
         return disk;
     }
 
-    /** Makes the outlines of all records so far durable. */
+    /** Makes the outlines (the records without their commands) of all records so far durable. */
     public void syncOutlines() throws IOException {
         redundancy.headers().throwIfFailed();
         redundancy.outlines().sync();

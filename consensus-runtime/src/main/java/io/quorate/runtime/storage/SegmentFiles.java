@@ -36,7 +36,10 @@ final class SegmentFiles implements AutoCloseable {
     private Manifest manifest;
     private final TreeMap<Long, Segment> inUse = new TreeMap<>();
 
-    /** Changed under the lock, but also read without it. */
+    /**
+     * The segments that were created ahead of their use. Changed under this object's lock, but also
+     * read without it.
+     */
     private final Queue<Segment> spares = new ConcurrentLinkedQueue<>();
 
     /** The names of released segment files that wait to be reused. */
@@ -242,7 +245,7 @@ final class SegmentFiles implements AutoCloseable {
     }
 
     /**
-     * Removes one file that a release has made obsolete.
+     * Removes one file that is obsolete because its segment was released.
      *
      * @return whether more such files are left
      */

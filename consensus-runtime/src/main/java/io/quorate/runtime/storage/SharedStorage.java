@@ -37,8 +37,8 @@ public final class SharedStorage implements AutoCloseable {
     public static final String OWNER = "many-groups";
 
     /**
-     * The log in which the node lists its groups. The outline of each of its records is the whole
-     * record.
+     * The number of the log in which the node lists its groups. Its records are copied whole into
+     * their outlines (the redundant copies for repair, which in other logs omit the commands).
      */
     public static final int CATALOG = 0;
 
@@ -87,7 +87,7 @@ public final class SharedStorage implements AutoCloseable {
         wal.logNumbers().forEach(this::reserve);
     }
 
-    /** The formats of a shared storage, by the kind of log. */
+    /** The {@link LogFormat} of each kind of log in a shared storage; see {@link #kindOf}. */
     public static LogFormats formats(Function<String, Optional<LogFormat>> ofEngine) {
         return (owner, notes) -> {
             SortedMap<Integer, LogFormat> formats =
@@ -107,7 +107,10 @@ public final class SharedStorage implements AutoCloseable {
                 .orElse(List.of());
     }
 
-    /** The kind of a log, which is its key in {@link #formats}. */
+    /**
+     * The kind of a log: the low bits of its number, which identify the engine that writes it. The
+     * kind is the log's key in {@link #formats}.
+     */
     public static int kindOf(int log) {
         return log & (KINDS_MAX - 1);
     }

@@ -38,8 +38,8 @@ final class SnapshotHeaders {
     }
 
     /**
-     * Writes the copy, unless it is already intact. Never throws, because the snapshot is valid
-     * without its copy.
+     * Writes a copy of the snapshot's header, unless an intact one exists. Never throws, because
+     * the snapshot is valid without that copy.
      */
     void keep(int group, SnapshotInfo snapshot) {
         try {
@@ -53,7 +53,10 @@ final class SnapshotHeaders {
         }
     }
 
-    /** Throws if writing or syncing a copy has failed. Such a failure is never retried. */
+    /**
+     * Throws if writing or syncing the copy of a header has failed. Such a failure is never
+     * retried.
+     */
     void throwIfFailed() throws IOException {
         IOException known = failure;
         if (known != null) {

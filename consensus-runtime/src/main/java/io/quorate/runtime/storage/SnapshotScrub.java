@@ -31,7 +31,7 @@ final class SnapshotScrub {
     /** A checksummed byte range of a file. */
     private record Extent(String name, long start, long size, int crc32c) {}
 
-    /** The part of an extent that was read so far. */
+    /** The progress of reading one {@link Extent}: the offset reached, and the checksum so far. */
     private static final class Pass {
         private final Extent extent;
         private final CRC32C crc = new CRC32C();
@@ -55,14 +55,14 @@ final class SnapshotScrub {
         private @Nullable Pass copy;
 
         /**
-         * The number of the last checkpoint file that was checked in the current round over these
-         * files.
+         * The file number of the checkpoint file that was checked last in the current round, which
+         * is one pass over all checkpoint files.
          */
         private long checked;
 
         /**
-         * The number of the newest checkpoint file at the start of the round. Files added later
-         * wait for the next round; otherwise a round might never end.
+         * The file number of the newest checkpoint file when the current round of checks began.
+         * Files added later wait for the next round; otherwise a round might never end.
          */
         private long end;
     }
@@ -72,7 +72,10 @@ final class SnapshotScrub {
         this.stores = stores;
     }
 
-    /** Checks the next part of the next snapshots, and returns the number of bytes read. */
+    /**
+     * Checks one more part of each of a few snapshots, taking the groups in turn, and returns the
+     * number of bytes read.
+     */
     long step() {
         List<FileSnapshotStore> all = stores.get();
         progress.keySet()

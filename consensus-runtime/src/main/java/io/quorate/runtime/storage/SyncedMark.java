@@ -197,14 +197,17 @@ final class SyncedMark implements AutoCloseable {
         return mark;
     }
 
-    /** Sets the upper bound for later writes of the marker, without writing it now. */
+    /**
+     * Sets the upper bound on the log's end that later writes of the marker include. Writes nothing
+     * itself.
+     */
     void upperBound(UpperBound newBound) {
         upperBound = newBound;
     }
 
     /**
-     * Makes an upper bound durable in both copies, so that losing one copy cannot bring back an
-     * older bound.
+     * Makes an upper bound on the log's end durable in both copies of the marker, so that losing
+     * one copy cannot bring back an older bound.
      */
     void sync(UpperBound newBound) throws IOException {
         if (!upperBound.equals(newBound)) {

@@ -161,7 +161,7 @@ final class WalBatchReader {
         return Bytes.wrap(bytes, WalFormat.RECORD_HEADER, length);
     }
 
-    /** As {@link #payload(RecordIndex.Entry, int, long)}. */
+    /** Reads and verifies the payload of a record; throws if it is damaged. */
     static Bytes payload(Segment segment, Item item) throws IOException {
         return payload(
                 new RecordIndex.Entry(segment, item.offset(), item.length()),

@@ -206,7 +206,10 @@ final class WalRecovery {
         }
     }
 
-    /** A synced batch may have been acknowledged, so it must never be cleared. */
+    /**
+     * Checks that no batch is known to be synced from byte {@code from} of {@code segment} on. A
+     * synced batch may have been acknowledged, so it must never be cleared.
+     */
     private void checkNotSynced(Segment segment, long from) {
         Invariant.check(
                 !mark.mark().covers(segment.number(), from),

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The two threads of a storage in production, and its lock on the directory. */
+/** The commit thread and the file thread of a storage in production, and its directory lock. */
 final class WalThreads {
 
     /** The time between two checks for free space on a full disk. */
@@ -42,8 +42,8 @@ final class WalThreads {
     }
 
     /**
-     * Runs a task on the commit thread, and waits for it. An outside caller must not run the task
-     * on its own thread, because an interrupt of that thread would close the log's files.
+     * Runs a task on the commit thread, and waits for it. Only the storage's own threads run the
+     * task directly: any other thread might be interrupted, which would close the log's files.
      */
     private void commitAndWait(Runnable task) {
         if (own.contains(Thread.currentThread())) {

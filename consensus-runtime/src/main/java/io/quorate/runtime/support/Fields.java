@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Encodes and decodes the fields of seals, metadata records and messages. Numbers are big-endian.
+ * Encodes and decodes the fields of metadata records, of messages, and of the commands that end a
+ * generation ({@code Seal}). Numbers are big-endian.
  */
 public final class Fields {
 

@@ -28,7 +28,8 @@ public final class TransferTimer {
     private long lastActivityNanos;
 
     /**
-     * The current factor of the retry interval; 0 until a request is sent after the last progress.
+     * The factor by which the retry interval is multiplied; 0 if no request was sent since the
+     * transfer last made progress.
      */
     private int retryFactor;
 
@@ -64,7 +65,7 @@ public final class TransferTimer {
         timeoutFactor = Math.min(TIMEOUT_FACTOR_MAX, 2 * timeoutFactor);
     }
 
-    /** Restores the first timeout, because a transfer has completed. */
+    /** Resets the timeout to its initial length, because a transfer has completed. */
     public void onCompleted() {
         timeoutFactor = 1;
     }

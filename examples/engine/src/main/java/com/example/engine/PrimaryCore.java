@@ -95,7 +95,8 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
     }
 
     /**
-     * Sends at the end of a batch rather than in each step, so that its commands share a message.
+     * Sends new commands to the backups. Doing so at the end of a batch, rather than in each step,
+     * lets the batch's commands share a message.
      */
     @Override
     public void batchEnded(Effects<PrimaryMessage> effects) {

@@ -126,7 +126,10 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** A crash between the two renames leaves no database, and the replica restores it again. */
+    /**
+     * Replaces the database with the one in {@code directory}. A crash between the two renames
+     * leaves no database, and the replica then restores it again.
+     */
     void replaceWith(Path directory) throws IOException {
         Path old = newDirectory();
         synchronized (this) {

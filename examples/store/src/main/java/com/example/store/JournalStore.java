@@ -47,8 +47,8 @@ record JournalStore(KvStore memory, Journal journal) implements KvStore {
     }
 
     /**
-     * Once a snapshot is written, the log up to it may be deleted, so writing it first syncs the
-     * journal.
+     * Returns a snapshot that syncs the journal before it is written. That is needed because, once
+     * a snapshot is written, the log up to it may be deleted.
      */
     @Override
     public StateSnapshot snapshot() {

@@ -35,8 +35,8 @@ public record RetryPolicy(Map<Operation, Backoff> backoffs) {
          */
         CALL(Backoff.exponential(ofMillis(20), ofMillis(200))),
         /**
-         * A call of {@link KvAdmin}, and the repetition of a change of members or engine. Default:
-         * 100 ms.
+         * A call of {@link KvAdmin}, or another attempt at a membership change or engine change.
+         * Default: 100 ms.
          */
         ADMIN(Backoff.fixed(ofMillis(100))),
         /**

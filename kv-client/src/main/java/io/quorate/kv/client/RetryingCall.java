@@ -92,7 +92,8 @@ final class RetryingCall<Q extends Message, A extends Message> {
         NodeConnection node = routes.node(route.endpoint());
         KvConnection connection = node.forCalls(route.forwarded());
         if (calls.isClosed()) {
-            // The connection may have been created while the client closed its other connections.
+            // The client may have closed its connections just before this one was created, so close
+            // this one too.
             node.close();
             fail(Calls.closedException());
             return;
@@ -119,7 +120,10 @@ final class RetryingCall<Q extends Message, A extends Message> {
                         });
     }
 
-    /** Retries run on another thread, so this returns failures in the future and never throws. */
+    /**
+     * Sends one attempt. Failures are returned in the future, never thrown, because retries run on
+     * another thread, where an exception would be lost.
+     */
     private CompletableFuture<A> send(KvConnection connection) {
         try {
             return connection.call(method, request, attemptTimeoutNanos());
@@ -129,8 +133,8 @@ final class RetryingCall<Q extends Message, A extends Message> {
     }
 
     /**
-     * An attempt that can be repeated at another node gets only a part of the remaining time. A
-     * write that cannot be repeated gets all of it.
+     * The timeout of one attempt. An attempt that can be repeated at another node gets only a part
+     * of the remaining time. A write that cannot be repeated gets all of it.
      */
     private long attemptTimeoutNanos() {
         long nanos = deadlineNanos - System.nanoTime();
@@ -140,7 +144,7 @@ final class RetryingCall<Q extends Message, A extends Message> {
         return Math.max(1, nanos);
     }
 
-    /** Updates what later calls know about the node. */
+    /** Records whether the node responded, for the routing of later calls. */
     private void recordHealth(Route route, NodeConnection node, KvFailure failure) {
         if (failure.isAnswer()) {
             node.onResponse();
@@ -185,7 +189,8 @@ final class RetryingCall<Q extends Message, A extends Message> {
         } else if (canForward && KvClientConfig.isEndpoint(leader) && !failed.forwarded()) {
             schedule(Route.through(failed.endpoint()), 0, error);
         } else if (canForward && redirectFailed) {
-            // The node that named this leader may be able to reach it.
+            // The client cannot reach the leader, but the node that redirected it may be able to.
+            // Ask that node to forward the call.
             schedule(Route.through(lastConfigured), 0, error);
         } else {
             schedule(Route.to(routes.after(lastConfigured)), backoffMillis, error);

@@ -91,7 +91,10 @@ final class Routes implements AutoCloseable {
         }
     }
 
-    /** The next configured endpoint that is not silent; if all are silent, simply the next one. */
+    /**
+     * The next configured endpoint, skipping those that have left their calls unanswered for {@link
+     * #SILENCE_NANOS_MAX}; if all have, simply the next one.
+     */
     String after(String endpoint) {
         List<String> endpoints = config.endpoints();
         int from = endpoints.indexOf(endpoint);

@@ -44,7 +44,8 @@ final class BatchCodec {
     static final int BYTES_MAX = 60 << 10;
 
     /**
-     * The number of the field that holds the calls or the answers; it is the same in both messages.
+     * The Protobuf field number of the calls in {@code CallBatch}, and also of the answers in
+     * {@code AnswerBatch}.
      */
     private static final int ITEMS = CallBatch.CALLS_FIELD_NUMBER;
 

@@ -8,13 +8,16 @@ final class CallLimit {
 
     private final int max;
 
-    /** The streams that have stopped reading until the count is below the limit. */
+    /**
+     * The actions that resume the streams that have stopped reading. They wait until the number of
+     * calls in flight is below the limit.
+     */
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
     private int inFlight;
 
     /**
-     * @param max the count at which streams stop reading batches
+     * @param max the number of calls in flight at which streams stop reading batches
      */
     CallLimit(int max) {
         this.max = max;
@@ -24,7 +27,9 @@ final class CallLimit {
         return inFlight < max;
     }
 
-    /** Runs an action that resumes a stream, once the count is below the limit. */
+    /**
+     * Runs an action that resumes a stream, once the number of calls in flight is below the limit.
+     */
     void await(Runnable stream) {
         if (!waiting.contains(stream)) {
             waiting.add(stream);

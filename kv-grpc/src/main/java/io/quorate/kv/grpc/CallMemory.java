@@ -32,7 +32,8 @@ final class CallMemory extends ServerStreamTracer {
     private static final Context.Key<CallMemory> KEY = Context.key("call-memory");
 
     /**
-     * A batch up to this size is always read, since refusing it would end all calls of its stream.
+     * A batch of calls up to this size is read even if memory is short, since refusing it would end
+     * all calls of its stream.
      */
     private static final int BATCH_BYTES_MAX = 128 << 10;
 

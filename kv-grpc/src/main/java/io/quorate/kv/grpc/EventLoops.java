@@ -55,7 +55,7 @@ final class EventLoops {
                 : new NioEventLoopGroup(count, daemons);
     }
 
-    /** Stops event loops as soon as their closing connections leave them idle. */
+    /** Stops event loops gracefully, as soon as they have finished closing their connections. */
     static void stop(EventLoopGroup threads) {
         threads.shutdownGracefully(100, 2_000, TimeUnit.MILLISECONDS);
     }

@@ -58,7 +58,7 @@ final class GrpcConnection implements KvConnection {
     /** The channel, wrapped to attach the headers to each call. */
     private final Channel calls;
 
-    /** The most recent shared stream; null if none was opened yet. */
+    /** The most recent stream that carries many calls; null if none was opened yet. */
     private volatile @Nullable CallStream stream;
 
     private boolean closed;
@@ -165,8 +165,8 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * Sends a call as a unary call, after the stream has handed it back. The call may fail at once
-     * on the event loop, so its future is completed on a callback thread.
+     * Sends a call as a unary call, because the shared {@link CallStream} did not send it. The call
+     * may fail at once on the event loop, so its future is completed on a callback thread.
      */
     private <Q extends Message, A extends Message> void callUnary(StreamedCall<Q, A> call) {
         callUnary(call.method, call.request, call.deadlineNanos() - System.nanoTime())
@@ -299,8 +299,8 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * If the channel terminates in time, this also releases the event loop before it returns,
-     * because an exiting JVM waits 300 ms for a thread that is still polling.
+     * Waits for the channel to terminate. If it does so in time, also releases the event loop
+     * before returning, because an exiting JVM waits 300 ms for a thread that is still polling.
      */
     @Override
     public void awaitEnd() throws InterruptedException {

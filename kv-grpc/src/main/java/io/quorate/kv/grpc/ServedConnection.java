@@ -171,7 +171,10 @@ public final class ServedConnection {
             return Optional.empty();
         }
 
-        /** Stops counting a reply that was written while the client was keeping up. */
+        /**
+         * Stops counting a reply of {@code size} bytes as unread, because it was sent while the
+         * stream was ready for more.
+         */
         void release(int size) {
             if (size > SMALL_BYTES) {
                 releaseLarge(size);

@@ -19,7 +19,7 @@ public enum NodeRole {
     PREPARING,
     /** Multi-Paxos: a new leader is completing the slots of earlier leaders. */
     RECOVERING,
-    /** The node runs without replicas. */
+    /** The node runs alone, without an engine. */
     STANDALONE,
     /** The node has stopped. */
     NONE,

@@ -77,7 +77,9 @@ public record NodeVerdict(
                 && concerns.isEmpty();
     }
 
-    /** Returns a copy with another value of {@link #since}. */
+    /**
+     * Returns a copy whose {@link #since}, the time at which the node went down, is {@code time}.
+     */
     public NodeVerdict lostAt(Instant time) {
         return new NodeVerdict(
                 node,

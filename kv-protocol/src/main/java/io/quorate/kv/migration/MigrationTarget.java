@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 public interface MigrationTarget {
 
     /**
-     * Runs a call of a program exactly once. If the provider rethrows a failure, the command
-     * reports it.
+     * Runs a call of a program exactly once. If the {@link MigrationProvider} rethrows a failure of
+     * the call, {@code quorate migrate} reports it.
      */
     CompletableFuture<Bytes> call(ProgramCall call);
 

@@ -23,14 +23,14 @@ public final class BufferLimit {
     public static final int CALL_BYTES = 4 << 10;
 
     /**
-     * A share counts as stalled if it has not shrunk for this long. This is longer than the default
-     * timeout of a call.
+     * A {@link Share} counts as stalled if it has released no bytes for this long. This is longer
+     * than the default timeout of a call.
      */
     public static final Duration STALL = Duration.ofSeconds(15);
 
     /**
-     * Each share adds its bytes to the total rounded down to a multiple of this, so most small
-     * requests do not touch the shared counter.
+     * The granularity of the total. A {@link Share}'s bytes are rounded down to a multiple of this
+     * before they count, so most small requests do not touch the shared counter.
      */
     private static final long UNIT_BYTES = 4 << 10;
 
@@ -57,7 +57,7 @@ public final class BufferLimit {
     }
 
     /**
-     * Opens an empty share.
+     * Opens an empty {@link Share}, which counts the bytes of one connection or call.
      *
      * @param evict called by {@link #evictStalled}, on any thread. It should close the connection
      *     if the client has caused the stall
@@ -115,7 +115,10 @@ public final class BufferLimit {
             this.evict = evict;
         }
 
-        /** Counts bytes that are in memory already, or releases them if the number is negative. */
+        /**
+         * Adds bytes that are in memory already to this share, even beyond the limit. A negative
+         * number releases bytes.
+         */
         public void add(long bytes) {
             long before = held.getAndAdd(bytes);
             long change = counted(before + bytes) - counted(before);
@@ -137,7 +140,10 @@ public final class BufferLimit {
             progressNanos = nanoTime.getAsLong();
         }
 
-        /** Counts bytes if they fit. Otherwise counts a refusal, and returns false. */
+        /**
+         * Adds {@code bytes} to this share if the memory limit allows it. Otherwise counts a
+         * refusal, and returns false.
+         */
         public boolean tryAdd(long bytes) {
             add(bytes);
             if (bytes <= 0 || !isOverLimit()) {

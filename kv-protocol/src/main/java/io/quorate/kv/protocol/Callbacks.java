@@ -86,7 +86,7 @@ public final class Callbacks {
 
     /** Starts a worker for the queued tasks, unless one is making progress. */
     public void wake() {
-        // Look at the queue first, since a newly started worker would remove a task at once.
+        // Count the queued tasks before starting a worker, which would remove one at once.
         boolean several = hasSeveral();
         Worker worker = current.get();
         boolean started = (worker == null || worker.isBlocked()) && replace(worker);
@@ -185,7 +185,8 @@ public final class Callbacks {
                     taskStartNanos = nanoTime.getAsLong();
                     task.run();
                 } else if (current.compareAndSet(this, null)
-                        // A task may have been added while this worker still looked active.
+                        // If a task was added while this worker still looked active, become the
+                        // active worker again.
                         && (isEmpty() || !current.compareAndSet(null, this))) {
                     return;
                 }

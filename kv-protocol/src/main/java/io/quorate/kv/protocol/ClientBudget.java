@@ -8,7 +8,7 @@ package io.quorate.kv.protocol;
 public record ClientBudget(
         FrontEndLimits limits, ConnectionLimit connections, BufferLimit buffers) {
 
-    /** A budget for one front end alone. */
+    /** A budget for a single front end, which shares it with no other. */
     public static ClientBudget of(FrontEndLimits limits) {
         return of(limits, limits.connectionsMax());
     }

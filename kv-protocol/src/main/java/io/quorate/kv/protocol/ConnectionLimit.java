@@ -102,7 +102,7 @@ public final class ConnectionLimit {
             return Optional.of(permit);
         }
 
-        /** The number of open connections, without the surplus. */
+        /** The number of this port's open connections that were admitted within the limit. */
         public int admitted() {
             synchronized (ConnectionLimit.this) {
                 return admitted;

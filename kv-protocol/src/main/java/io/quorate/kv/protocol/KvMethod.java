@@ -272,7 +272,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
         return name;
     }
 
-    /** The role that its callers need, if nodes authenticate their callers. */
+    /** The role that callers of this method need, if nodes authenticate their callers. */
     public KvRole needs() {
         return needs;
     }

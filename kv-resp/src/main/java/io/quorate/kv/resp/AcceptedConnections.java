@@ -35,7 +35,10 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
         context.fireChannelRead(channel);
     }
 
-    /** The permit that this handler has acquired for a connection. */
+    /**
+     * The place under the node's {@link ConnectionLimit} that this handler has acquired for a
+     * connection.
+     */
     static ConnectionLimit.Permit permit(Channel channel) {
         return channel.attr(PERMIT).get();
     }

@@ -45,7 +45,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
      */
     private static final int FEW_UNREAD_BYTES = 64 << 10;
 
-    /** The most bytes of the backlog that are copied into the connection's buffers at a time. */
+    /**
+     * The most bytes that are copied at a time from {@link #backlog} into the connection's buffers.
+     */
     private static final int PIECE_BYTES = 32 << 10;
 
     enum Event {
@@ -309,8 +311,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     }
 
     /**
-     * Closing a socket with unread input resets the connection, which can lose replies. So if the
-     * client is still sending, its input is first discarded for a second.
+     * Closes the connection. If the client is still sending, its input is first discarded for a
+     * second: closing a socket with unread input resets the connection, which can lose replies.
      */
     private void closeAfterReplies(boolean stillSends) {
         if (stillSends && channel instanceof DuplexChannel socket) {

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Buffers the bytes that a client has sent, and decodes them into {@link Job}s. */
 final class RequestReader {
 
-    /** The approximate object overhead of one part of a request. */
+    /**
+     * The approximate object overhead of one part of a request: its command name or an argument.
+     */
     private static final int PART_BYTES = 48;
 
     /** The most input that is buffered while the pipeline is full. */

@@ -30,7 +30,7 @@ final class DatabaseLoader implements KvContents.Visitor, AutoCloseable {
         this.table = new TableWriter(db);
     }
 
-    /** Fills the database of a new store. */
+    /** Creates the contents of a new store: only the empty default column family. */
     void empty() throws IOException {
         columnFamily(KvStore.DEFAULT_COLUMN_FAMILY);
     }

@@ -80,9 +80,9 @@ final class DatabaseOpening {
     }
 
     /**
-     * Keeps the empty column families that the catalog does not name as spares. A crash has undone
-     * their creation, and the node will replay it from its log. The replay can then use the spares,
-     * even if the disk is too full for new families.
+     * Turns the empty column families that the catalog does not name into spares for later
+     * creations. A crash has undone their creation, which the node will replay from its log. The
+     * replay can then use the spares, even if the disk is too full for new families.
      */
     private void adoptEmptyFamilies(SpareFamilies spares) throws IOException {
         for (Map.Entry<String, ColumnFamilyHandle> family : db.found().entrySet()) {

@@ -15,7 +15,9 @@ final class ManifestCheck {
 
     private static final Pattern CURRENT = Pattern.compile("MANIFEST-\\d+\n");
 
-    /** The check is repeated, because RocksDB may switch to a new manifest while it runs. */
+    /**
+     * A failed check is repeated, because RocksDB may switch to a new manifest during the check.
+     */
     private static final int ATTEMPTS_MAX = 2;
 
     private ManifestCheck() {}

@@ -130,8 +130,8 @@ final class NativeDatabase {
             }
             options.close();
             if (String.valueOf(e.getMessage()).contains("Column families not opened")) {
-                // The manifest is readable, so listing the families must have failed. RocksDB does
-                // not report that as an error.
+                // RocksDB could read the manifest, so our earlier listing of the families must have
+                // failed. RocksDB does not report a failed listing as an error.
                 throw new IOException(
                         "the families of " + directory + " cannot be listed; try again", e);
             }
@@ -356,8 +356,8 @@ final class NativeDatabase {
     }
 
     /**
-     * Pauses, and returns so that the read can be retried, if it failed only for lack of a file
-     * descriptor. Otherwise throws the failure.
+     * Throws {@code failed}, unless the read failed only for lack of a file descriptor. In that
+     * case, pauses and returns, so that the caller can retry the read.
      */
     void pauseOrThrow(IOException failed) throws IOException {
         if (closing || !Shortage.FILES.caused(failed) || Thread.currentThread().isInterrupted()) {

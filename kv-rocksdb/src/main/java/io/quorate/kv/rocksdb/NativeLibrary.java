@@ -65,8 +65,8 @@ final class NativeLibrary {
         try {
             StoreDirectory.deleteTree(folder);
         } catch (IOException e) {
-            // Some systems lock a loaded library until the process exits; RocksDB's loader deletes
-            // it then.
+            // Some systems lock a loaded library until the process exits. RocksDB's loader deletes
+            // the library file at exit, so delete its folder then too.
             folder.toFile().deleteOnExit();
         }
     }

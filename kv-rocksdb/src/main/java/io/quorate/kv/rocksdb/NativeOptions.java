@@ -43,7 +43,9 @@ final class NativeOptions implements AutoCloseable {
      */
     private static final long SYNC_BYTES = 1 << 20;
 
-    /** Keeps the manifest small, since each checkpoint copies it. */
+    /**
+     * The size limit of RocksDB's manifest. It is small, since each checkpoint copies the manifest.
+     */
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
 
     /**

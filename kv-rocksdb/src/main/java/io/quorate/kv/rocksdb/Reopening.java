@@ -34,8 +34,8 @@ final class Reopening {
     private static final long TRIAL_BYTES_MAX = 1L << 30;
 
     /**
-     * The number of files in a trial. Opening a database creates several files, each of which needs
-     * an inode and a descriptor.
+     * The number of files that a test for free space opens. Opening a database creates several
+     * files, each of which needs an inode and a descriptor.
      */
     private static final int TRIAL_FILES = 16;
 
@@ -44,7 +44,7 @@ final class Reopening {
     /** The time that RocksDB gets to resume by itself, once the disk has space. */
     private static final long RESUME_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The pause after a failed trial, as a multiple of the time that the trial took. */
+    /** The pause after a failed test write, as a multiple of the time that the test took. */
     private static final int PAUSE_FACTOR = 20;
 
     private final Path file;
@@ -83,7 +83,9 @@ final class Reopening {
         return fits;
     }
 
-    /** Called when writes have resumed. */
+    /**
+     * Restarts the wait for free space. Called when writes have resumed, or space is still short.
+     */
     void reset() {
         hasSeenSpace = false;
     }

@@ -44,7 +44,10 @@ final class RocksKvStore implements KvStore {
     private final Reopening reopening;
     private final TableScrub scrub;
 
-    /** The applied position. After {@link #skipTo} it is ahead of the database. */
+    /**
+     * The applied position. After {@link #skipTo} it is ahead of the position stored in the
+     * database.
+     */
     private volatile long position;
 
     private RocksKvStore(Databases databases, RocksTuning tuning) {
@@ -192,8 +195,8 @@ final class RocksKvStore implements KvStore {
     @Override
     public Optional<HeldState> hold() {
         // The position is read before the view is opened, so the view contains all writes up to
-        // that position. No view is pinned while there is a backlog, since each view would need its
-        // own copy of the backlog.
+        // that position. No view is pinned while writes wait for disk space in the Backlog, since
+        // each view would need its own copy of them.
         return locks.read(
                 () ->
                         databases.current().hasBacklog()

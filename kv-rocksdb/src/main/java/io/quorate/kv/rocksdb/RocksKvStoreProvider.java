@@ -71,7 +71,10 @@ public final class RocksKvStoreProvider implements KvStoreProvider {
                         e);
     }
 
-    /** Includes the class of a file system exception, since its message is often only the path. */
+    /**
+     * The reason for an error message. For a file system exception it includes the class, since the
+     * exception's message is often only the path.
+     */
     private static String reason(IOException e) {
         return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
     }

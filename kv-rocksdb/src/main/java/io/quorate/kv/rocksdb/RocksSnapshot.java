@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot that is written from a view, or copied from the files of a flush. */
+/**
+ * A snapshot of the store. It is either streamed from a pinned view of the database, or copied as a
+ * checkpoint from the files that the database has after a flush.
+ */
 final class RocksSnapshot implements StateSnapshot {
 
     /** Makes the store durable up to the snapshot. */
@@ -26,8 +29,8 @@ final class RocksSnapshot implements StateSnapshot {
     private final Durability durability;
 
     /**
-     * @param files the files of the flush that started with the view; null if this snapshot offers
-     *     no checkpoint
+     * @param files the database's files as of the flush that began when {@code view} was opened;
+     *     null if this snapshot offers no checkpoint
      */
     RocksSnapshot(PinnedView view, @Nullable LiveFiles files, Durability durability) {
         this.view = view;

@@ -59,7 +59,10 @@ record RocksTuning(
     private static final long ROW_CACHE_BYTES_MAX = 32L << 30;
     private static final long BUFFER_BYTES_MIN = 64L << 10;
 
-    /** Larger memtables make each write slower, and the replay after a crash longer. */
+    /**
+     * The largest memtable size that is chosen automatically. Larger memtables make each write
+     * slower, and the replay after a crash longer.
+     */
     private static final long AUTOMATIC_BUFFER_BYTES_MAX = 128L << 20;
 
     /** The fewest open files that RocksDB accepts. */
@@ -168,8 +171,8 @@ record RocksTuning(
     static RocksTuning of(Settings settings, boolean logged, long memoryBytes, long filesMax) {
         SettingProblem.refuse(problems(settings));
         long buffer = bufferBytes(settings.size("write_buffer_bytes"), memoryBytes);
-        // The backlog must be as large as the memtables: a restart on a full disk replays the
-        // unflushed writes into the backlog.
+        // The backlog, which holds writes while the disk is full, must be as large as the
+        // memtables: a restart on a full disk replays the unflushed writes into it.
         long backlog =
                 NativeOptions.MEMTABLES_MAX * Math.max(buffer, bufferBytes(AUTOMATIC, memoryBytes));
         return new RocksTuning(

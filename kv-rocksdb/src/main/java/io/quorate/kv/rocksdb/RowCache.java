@@ -31,8 +31,9 @@ final class RowCache {
     private final Shard[] shards = new Shard[1 << SHARD_BITS];
 
     /**
-     * For each bucket of key hashes, the position of the last write that has begun. Keys in the
-     * same bucket share a mark, which only makes a few more reads bypass the cache.
+     * For each bucket of key hashes, the log position of the last write that has begun. Readers at
+     * earlier positions bypass the cache. Keys in the same bucket share this position, which only
+     * makes a few more reads bypass the cache.
      */
     private final AtomicLongArray writeMarks = new AtomicLongArray(WRITE_MARKS);
 

@@ -128,7 +128,10 @@ final class RowTable {
         }
     }
 
-    /** Removes all rows. Chunks that they did not use are freed, so that the slots can grow. */
+    /**
+     * Removes all rows, and frees the chunks that held none. That leaves room within the memory
+     * limit for the array of slots to grow.
+     */
     void clear() {
         chunks.subList(Math.min(chunks.size(), end / CHUNK_BYTES + 1), chunks.size()).clear();
         Arrays.fill(slots, FREE);
@@ -185,7 +188,9 @@ final class RowTable {
         return true;
     }
 
-    /** The address for a new row; {@link #REMOVED} if the table is full. */
+    /**
+     * Reserves space for a new row, and returns its address; {@link #REMOVED} if the table is full.
+     */
     private int allocate(int size) {
         int left = CHUNK_BYTES - end % CHUNK_BYTES;
         int address = size <= left ? end : end + left;

@@ -14,7 +14,7 @@ import org.rocksdb.ColumnFamilyHandle;
  */
 final class SpareFamilies {
 
-    /** One extra family is created for this many existing ones. */
+    /** Each creation of families adds one extra spare for every this many existing families. */
     private static final int SPARE_PART = 8;
 
     private record Spare(long id, ColumnFamilyHandle handle) {}

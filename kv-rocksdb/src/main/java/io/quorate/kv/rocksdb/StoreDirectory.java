@@ -86,7 +86,7 @@ final class StoreDirectory implements AutoCloseable {
         return OptionalLong.of(highest);
     }
 
-    /** Deletes all databases that have a successor. */
+    /** Deletes all databases that a newer one has replaced. */
     void deleteReplaced() throws IOException {
         for (long replaced : numbers(DATABASE).headSet(highest)) {
             deleteReplaced(replaced);
@@ -150,7 +150,7 @@ final class StoreDirectory implements AutoCloseable {
         Files.delete(building(number));
     }
 
-    /** Deletes a database that has a successor. A failure is only logged. */
+    /** Deletes a database that a newer one has replaced. A failure is only logged. */
     void deleteReplaced(long number) {
         try {
             deleteTree(database(number));
@@ -159,7 +159,10 @@ final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    /** Whether a {@link #commit} failed so late that a restart may open either database. */
+    /**
+     * Whether a {@link #commit} failed so late that a restart may open either the old database or
+     * the new one.
+     */
     boolean isAmbiguous() {
         return ambiguous;
     }

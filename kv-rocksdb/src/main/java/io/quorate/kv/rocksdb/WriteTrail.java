@@ -36,7 +36,10 @@ final class WriteTrail implements AutoCloseable {
     private final Path path;
     private @Nullable RandomAccessFile file;
 
-    /** The trail key of the last write; null if an older version wrote the database. */
+    /**
+     * The key {@code trail/POSITION} of the last write; null if an older version wrote the
+     * database.
+     */
     private @Nullable Bytes last;
 
     private WriteTrail(Path path, @Nullable Bytes last) {
@@ -72,7 +75,7 @@ final class WriteTrail implements AutoCloseable {
         return new WriteTrail(path, keys.isEmpty() ? null : keys.get(0));
     }
 
-    /** The position in the file; 0 if the file is missing or damaged. */
+    /** Reads the position of the last write from the file; 0 if the file is missing or damaged. */
     private static long read(Path path) {
         try (RandomAccessFile in = new RandomAccessFile(path.toFile(), "r")) {
             long position = in.readLong();
@@ -97,7 +100,7 @@ final class WriteTrail implements AutoCloseable {
         return keys;
     }
 
-    /** Adds the key of the first write of a new database to its batch. */
+    /** Adds the key {@code trail/POSITION} to the batch of a new database's first write. */
     static void begin(Batch batch, long position) {
         batch.put(NativeDatabase.SYSTEM, key(position), Bytes.EMPTY);
     }
@@ -106,7 +109,10 @@ final class WriteTrail implements AutoCloseable {
         return Bytes.utf8(PREFIX + position);
     }
 
-    /** Adds the trail key of a write to its batch, and deletes the key of the previous write. */
+    /**
+     * Adds the key {@code trail/POSITION} of a write to its batch, and deletes the corresponding
+     * key of the previous write.
+     */
     void extend(Batch batch, long position) {
         if (last != null) {
             batch.delete(NativeDatabase.SYSTEM, last);

@@ -53,12 +53,12 @@ final class Charges {
         return work;
     }
 
-    /** Charges a key look-up, even one that the draft answers from its own changes. */
+    /** Charges a key look-up, even one that is answered from the call's own uncommitted changes. */
     void lookUp(Bytes key) {
         charge(ACCESS_STEPS + (long) key.size());
     }
 
-    /** Charges a look-up that the draft cannot answer from its own changes. */
+    /** Charges a look-up that cannot be answered from the call's own uncommitted changes. */
     void read(long valueBytes) {
         charge(READ_STEPS + valueBytes / BYTES_PER_STEP);
     }
@@ -102,7 +102,10 @@ final class Charges {
         }
     }
 
-    /** Throws if the limit has interrupted an operation, even if the program has caught that. */
+    /**
+     * Throws if the work limit has interrupted an operation, even if the program has caught the
+     * exception.
+     */
     void requireUninterrupted() {
         if (interruption != null) {
             throw interruption;

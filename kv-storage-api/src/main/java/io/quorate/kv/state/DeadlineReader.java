@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** Answers one of the {@link DeadlineQueries} from a view of the state. */
 final class DeadlineReader {
-    /** A page ends once it has this size. */
+    /** The size at which a reply is full. */
     private static final int PAGE_BYTES = 256 << 10;
 
     private final StateView state;
@@ -109,7 +109,10 @@ final class DeadlineReader {
         through = isCut ? through : position;
     }
 
-    /** The column families in which a key has ever had a deadline, by their incarnation. */
+    /**
+     * Those of the named column families in which a key has ever had a deadline, each keyed by the
+     * version that created it.
+     */
     private Map<Long, String> withDeadlines(List<Bytes> names, long since) {
         Map<Long, String> families = new HashMap<>();
         for (Bytes name : names) {
@@ -122,8 +125,8 @@ final class DeadlineReader {
     }
 
     /**
-     * Adds the written key to the page if it matches the query. Returns false if the page is full.
-     * The writes of one version are never split.
+     * Adds the written key, with its deadline, to the reply if the key matches the query. Returns
+     * false if the reply is full. A reply never ends between two writes of one version.
      */
     private boolean add(Write write, Bytes prefix, Map<Long, String> families) {
         isCut = write.version() > through && bytes >= PAGE_BYTES;

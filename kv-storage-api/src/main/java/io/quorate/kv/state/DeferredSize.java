@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * How much the store will grow once the deferred writes reach their column families. Computing this
- * reads each key, so it uses a sample if there are many.
+ * How much the store will grow once the deferred writes, which only the history holds so far, reach
+ * their column families. Computing this reads each key, so it uses a sample if there are many.
  *
  * @param newest the version of the newest write that is counted
- * @param oldest the oldest readable version when it was computed
+ * @param oldest the oldest readable version when the size was computed
  */
 record DeferredSize(long newest, long oldest, StoreSize size) {
 
@@ -69,7 +69,10 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
                 sum.bytes() * firstWrites.length / samples);
     }
 
-    /** How much the writes of one key in one segment add to the size. */
+    /**
+     * How much the store grows by the deferred writes of one key in one segment, starting with
+     * {@code first}.
+     */
     private static StoreSize growth(Write first, FamilyReader reader) {
         PackedMeta meta = reader.state().meta();
         Bytes key = first.key();

@@ -35,8 +35,8 @@ final class Draft {
     enum Mode {
         QUERY,
         /**
-         * A run that notifies a program of expired keys. It may read and emit events, but not
-         * write.
+         * A program run that tells the program of expired keys. It may read and emit events, but
+         * not write.
          */
         NOTICE,
         COMMAND
@@ -48,8 +48,8 @@ final class Draft {
     private final Charges charges;
 
     /**
-     * Caches small values from the underlying state, since a write to a table reads its key again.
-     * The cache affects no result and no charge.
+     * Caches small values from the underlying state, since a write to a table reads its key's old
+     * value again. The cache affects neither results nor the work that a call is charged.
      */
     private final Map<WriteSet.QualifiedKey, Optional<Bytes>> reads = new HashMap<>();
 

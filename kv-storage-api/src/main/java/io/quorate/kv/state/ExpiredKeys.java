@@ -40,8 +40,8 @@ final class ExpiredKeys {
     }
 
     /**
-     * Lets programs emit events for the expired keys that a draft removes. That changes no state
-     * and is charged to no call, so a node without a listener can skip it.
+     * Lets programs emit events for the expired keys that {@code draft} removes. Emitting them
+     * changes no state and is charged to no call, so a node without a listener can skip it.
      */
     void announce(long version, Draft draft, long groupMillis, Changes changes) {
         for (Map.Entry<String, List<Bytes>> expired : draft.expired().entrySet()) {

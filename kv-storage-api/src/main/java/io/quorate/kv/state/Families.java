@@ -47,12 +47,15 @@ final class Families {
         return incarnations.keySet();
     }
 
-    /** The incarnation of a column family; null if it does not exist. Any thread may call this. */
+    /**
+     * The version that created a column family; null if the column family does not exist. Any
+     * thread may call this.
+     */
     @Nullable Long find(String name) {
         return incarnations.get(name);
     }
 
-    /** The incarnation of a column family that exists. */
+    /** The version that created a column family, which must exist. */
     long incarnation(String name) {
         Long incarnation = incarnations.get(name);
         if (incarnation == null) {
@@ -62,7 +65,10 @@ final class Families {
         return incarnation;
     }
 
-    /** The name of the column family with this incarnation; null if it was dropped. */
+    /**
+     * The name of the column family that was created at the version {@code incarnation}; null if it
+     * was dropped.
+     */
     @Nullable String name(long incarnation) {
         return names.get(incarnation);
     }

@@ -35,7 +35,8 @@ record FamilyReader(StateView state, String family, long incarnation, long versi
     }
 
     /**
-     * The key's first before-image above the version, whether it is in a pack or a separate entry.
+     * The old value that was saved by the key's first write after {@link #version}, whether it is
+     * stored in a {@link HistoryPack} or as a separate entry.
      */
     private Optional<Bytes> beforeImage(Bytes key) {
         Write newest = state.window().newest(incarnation, key);

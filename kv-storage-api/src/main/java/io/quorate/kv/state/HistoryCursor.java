@@ -70,14 +70,17 @@ final class HistoryCursor {
         return HistoryRecord.decode(versions.get(at).record());
     }
 
-    /** The current version as it is stored in its pack; empty if it is not packed. */
+    /**
+     * The current version as it is stored in its {@link HistoryPack}; empty if it is not in one.
+     */
     Optional<HistoryPack.Version> packed() {
         return packed ? Optional.of(versions.get(at)) : Optional.empty();
     }
 
     /**
-     * The values that the current version's pack holds for its keys, as in {@link
-     * HistoryPack.Version}; empty if the version is not packed.
+     * One value for each key that the current version wrote: the new value of a deferred write, or
+     * else the previous value (see {@link HistoryPack.Version}). Empty if the version is not in a
+     * {@link HistoryPack}.
      */
     List<Bytes> images() {
         return versions.get(at).images();
@@ -92,8 +95,8 @@ final class HistoryCursor {
     }
 
     /**
-     * The last version in the store entry at the cursor, which holds several versions if it is a
-     * pack.
+     * The last version in the store entry at the cursor. An entry holds several versions if it is a
+     * {@link HistoryPack}.
      */
     long lastInEntry() {
         return versions.get(versions.size() - 1).number();

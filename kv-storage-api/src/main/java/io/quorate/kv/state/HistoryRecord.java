@@ -52,7 +52,8 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
     }
 
     /**
-     * Visits each before-image, with its key in the hidden column family.
+     * Visits each before-image (the value that a write replaced), with the key under which the
+     * hidden column family stores it.
      *
      * @param images one for each key; empty if the write did not change the value
      */

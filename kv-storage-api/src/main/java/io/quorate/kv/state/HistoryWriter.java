@@ -17,14 +17,15 @@ import java.util.List;
 final class HistoryWriter {
 
     /**
-     * The size in bytes at which a pack is full. A larger version is stored as separate entries,
-     * unless its writes are deferred.
+     * The size in bytes at which a {@link HistoryPack} is full. A version that is larger than this
+     * is stored as separate entries, unless its writes are deferred.
      */
     private static final long PACK_WEIGHT = 32 << 10;
 
     /**
-     * The total size of all packs, in bytes, above which before-images are no longer packed. The
-     * {@link Window} holds packed images in memory, so this bounds their heap size.
+     * The total size of all {@link HistoryPack}s, in bytes, above which before-images (the old
+     * values of keys) are stored outside packs. The {@link Window} holds packed images in memory,
+     * so this bounds their heap size.
      */
     private static final long TOTAL_WEIGHT_MAX = 32 << 20;
 
@@ -32,10 +33,10 @@ final class HistoryWriter {
 
     private final boolean mayPack;
 
-    /** The packs in the store, in order. */
+    /** The {@link HistoryPack}s in the store, in order. */
     private final ArrayDeque<Pack> packs = new ArrayDeque<>();
 
-    /** The versions of the open pack, which is not written yet. */
+    /** The versions of the {@link HistoryPack} that is being filled, and is not written yet. */
     private final List<HistoryPack.Version> open = new ArrayList<>();
 
     private long openWeight;
@@ -45,7 +46,7 @@ final class HistoryWriter {
 
     private long firstDeferred;
 
-    /** Whether the state has the format that permits packs. */
+    /** Whether the stored state has the format that permits {@link HistoryPack}s. */
     private boolean hasPackedFormat;
 
     HistoryWriter(boolean mayPack) {
@@ -80,7 +81,7 @@ final class HistoryWriter {
     /**
      * Stores the history of the newest version, and returns the form in which it was stored.
      *
-     * @param isDeferred whether the images are the new values
+     * @param isDeferred whether {@code images} holds the keys' new values instead of their old ones
      */
     Write.Kind add(
             long version,
@@ -197,7 +198,9 @@ final class HistoryWriter {
         changes.delete(Layout.history(version));
     }
 
-    /** Ends a batch: stores its last pack and the metadata of the state. */
+    /**
+     * Ends a batch of commands: stores the unfinished {@link HistoryPack} and the state's metadata.
+     */
     void finish(Meta meta, Changes changes) {
         writePack(changes);
         Invariant.check(

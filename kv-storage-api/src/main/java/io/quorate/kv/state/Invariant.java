@@ -23,12 +23,18 @@ final class Invariant {
         }
     }
 
-    /** The same, with one value for a {@code %d}. */
+    /**
+     * Throws an {@link IllegalStateException} unless {@code holds}. Its message is {@code
+     * template}, formatted with one value.
+     */
     static void check(boolean holds, String template, long a) {
         check(holds, template, a, 0);
     }
 
-    /** The same, with two values. */
+    /**
+     * Throws an {@link IllegalStateException} unless {@code holds}. Its message is {@code
+     * template}, formatted with two values.
+     */
     static void check(boolean holds, String template, long a, long b) {
         if (!holds) {
             throw new IllegalStateException(String.format(Locale.ROOT, template, a, b));

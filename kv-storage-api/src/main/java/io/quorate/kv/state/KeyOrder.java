@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A sorted index of the keys of a segment. Range reads update it lazily, so it adds no cost to
- * writes.
+ * A sorted index of the keys in one {@link Segment} of the history. Range reads update it lazily,
+ * so it adds no cost to writes.
  */
 final class KeyOrder {
 
     private final Segment segment;
     private int[] sorted = {};
 
-    /** The number of writes that {@link #sorted} covers. */
+    /** How many of the segment's writes have been indexed in {@link #sorted}. */
     private int covered;
 
     KeyOrder(Segment segment) {

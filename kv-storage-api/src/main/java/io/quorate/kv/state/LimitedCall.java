@@ -28,14 +28,15 @@ import java.util.Optional;
 public final class LimitedCall {
 
     /**
-     * The pseudo-program that marks a limited call. All members must support it before a limited
-     * call is proposed.
+     * The pseudo-program that marks a call as subject to limits on its work and its changes. All
+     * members must support it before such a call is proposed.
      */
     public static final ProgramId ID = new ProgramId(Programs.LIMITED_CALL, 1);
 
     /**
-     * Replaces {@link #ID} in a {@link #wakeUp}. A node whose build has no wake-ups stops at such a
-     * command instead of skipping it.
+     * The pseudo-program that a {@link #wakeUp} command names instead of {@link #ID}. A node whose
+     * build does not support wake-ups lacks this program, so it stops at such a command instead of
+     * skipping it.
      */
     static final ProgramId WAKE_UP = new ProgramId(Programs.LIMITED_CALL, 2);
 

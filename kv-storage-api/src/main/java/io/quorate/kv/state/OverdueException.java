@@ -11,8 +11,8 @@ public final class OverdueException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Stands in for a deadline if the read encountered no overdue key in tables, or none in client
-     * column families.
+     * The value of {@link #inTable} or {@link #plain} if the read encountered no overdue key in
+     * program tables or in client column families, respectively.
      */
     static final long NONE = -1;
 

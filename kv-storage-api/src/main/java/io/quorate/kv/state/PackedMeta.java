@@ -20,7 +20,7 @@ record PackedMeta(Meta common, long deletedThrough, long newestPacked, long firs
      */
     static final Bytes FORMAT = Bytes.wrap(new byte[] {2});
 
-    /** The metadata of a state without packs. */
+    /** The metadata of a state whose history contains no {@link HistoryPack}. */
     static PackedMeta withoutPacks(Meta meta) {
         return new PackedMeta(meta, 0, 0, 0);
     }

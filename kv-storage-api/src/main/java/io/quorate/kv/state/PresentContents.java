@@ -11,10 +11,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a store as if its deferred writes had been stored at once: the column families
- * have the current values, and each write that changed a value has its before-image.
+ * The contents of a store as if no write had been deferred (stored only in the history so far): the
+ * column families have the current values, and each write that changed a value has its
+ * before-image.
  *
- * @param unpacked the stored contents without packs; lacks the images of deferred writes
+ * @param unpacked the stored contents without {@link HistoryPack}s; lacks the images of deferred
+ *     writes
  * @param held the same state, for reads by key
  */
 record PresentContents(KvContents unpacked, HeldState held) implements KvContents {
@@ -60,7 +62,7 @@ record PresentContents(KvContents unpacked, HeldState held) implements KvContent
 
         /**
          * Inserts the before-images of deferred writes; null unless the current column family is
-         * {@link Layout#FAMILY}.
+         * the hidden one, {@link Layout#FAMILY}.
          */
         private @Nullable DeferredImages images;
 

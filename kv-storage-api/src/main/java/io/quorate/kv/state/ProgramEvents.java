@@ -34,7 +34,7 @@ final class ProgramEvents {
         return subscriptions.stream().anyMatch(each -> each.program().equals(program));
     }
 
-    /** Keeps the events of a run until {@link #deliver}. */
+    /** Queues the events that one run of a program has emitted, until {@link #deliver}. */
     void add(String program, long version, List<Bytes> events, Changes changes) {
         if (!events.isEmpty()) {
             pending.add(new Emitted(program, version, List.copyOf(events)));

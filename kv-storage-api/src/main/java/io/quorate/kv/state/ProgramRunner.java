@@ -77,7 +77,8 @@ final class ProgramRunner {
     }
 
     /**
-     * Adds the writes, the events and the wake time of a call to the batch, unless it has failed.
+     * Adds the writes, the events and the wake time of a program call to {@code changes}, unless
+     * the call has failed.
      */
     private void finish(ProgramRun context, KvOutcome outcome, Changes changes) {
         Draft draft = context.draft();

@@ -148,14 +148,20 @@ public final class ProgramState {
         return programQueries.query(call, limits, nodeMillis);
     }
 
-    /** Throws an {@link OverdueException} if any client column family may have an overdue key. */
+    /**
+     * Throws an {@link OverdueException} if any client column family may have a key that has
+     * expired by {@code nodeMillis}, but is not deleted yet.
+     */
     public void requireNoneOverdue(long nodeMillis) {
         if (deadlines.nextPlain() <= nodeMillis) {
             throw new OverdueException(OverdueException.NONE, nodeMillis);
         }
     }
 
-    /** Throws an {@link OverdueException} if the column family may have an overdue key. */
+    /**
+     * Throws an {@link OverdueException} if the column family may have a key that has expired by
+     * {@code nodeMillis}, but is not deleted yet.
+     */
     public void requireNoneOverdue(String columnFamily, long nodeMillis) {
         if (dueDeadline(columnFamily, table -> table.summary().nextDeadline(), nodeMillis)
                 .isPresent()) {
@@ -163,7 +169,10 @@ public final class ProgramState {
         }
     }
 
-    /** Throws an {@link OverdueException} if the key is overdue. */
+    /**
+     * Throws an {@link OverdueException} if the key has expired by {@code nodeMillis}, but is not
+     * deleted yet.
+     */
     public void requireNotOverdue(String columnFamily, Bytes key, long nodeMillis) {
         Optional<Long> due = dueDeadline(columnFamily, table -> table.deadline(key), nodeMillis);
         if (due.isPresent()) {

@@ -45,12 +45,15 @@ final class Queries {
         validity = new Validity(position -> position == present);
     }
 
-    /** Called when the store has the restored state, and the window does not yet. */
+    /**
+     * Called when the store has the restored state, but the in-memory {@link Window} of recent
+     * writes does not yet.
+     */
     void restored() {
         validity = new Validity(position -> false);
     }
 
-    /** Called when the store and the window match again. */
+    /** Called after a restore, when the store and the in-memory {@link Window} match again. */
     void restoreEnded() {
         validity = new Validity(position -> true);
     }
@@ -91,7 +94,7 @@ final class Queries {
         return read(state -> state.present(family).get(key));
     }
 
-    /** As {@link VersionedStore#hold}. */
+    /** Pins an applied version for later queries; see {@link VersionedStore#hold}. */
     Optional<HeldVersion> hold(long version, Executor readers) {
         Validity before = validity;
         return store.hold()

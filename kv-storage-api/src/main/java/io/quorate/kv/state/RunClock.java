@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The time during one run of a program, and the expired or overdue keys that the run has
- * encountered.
+ * The time during one run of a program, and the keys that the run has found expired or overdue. An
+ * overdue key has expired by this node's clock, but not yet by the group's time.
  */
 final class RunClock {
 
@@ -17,9 +17,10 @@ final class RunClock {
     private long overduePlain = OverdueException.NONE;
 
     /**
-     * Begins a run.
+     * Begins a run of a program.
      *
-     * @param nodeMillis the node's estimate of the group's time; 0 if no key counts as overdue
+     * @param nodeMillis the node's estimate of the group's time; a key that is read although its
+     *     deadline is not after this time is overdue. 0 if no key counts as overdue
      * @param offsetMillis how far the group's time is ahead of Unix time
      */
     RunClock(long groupMillis, long nodeMillis, long offsetMillis) {

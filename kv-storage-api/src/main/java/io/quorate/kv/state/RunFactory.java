@@ -22,7 +22,7 @@ final class RunFactory {
         return new ProgramRun(program, draft, clock, version, limits, random(version));
     }
 
-    /** A read-only run on this node. */
+    /** Creates a read-only run of a program, for a query on this node. */
     ProgramRun ofQuery(KvProgram program, StateView state, long nodeMillis, KvLimits limits) {
         RunClock clock =
                 new RunClock(state.meta().common().nowMillis(), nodeMillis, timeOffsetMillis);

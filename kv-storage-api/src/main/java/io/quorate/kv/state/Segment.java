@@ -21,7 +21,10 @@ final class Segment {
     private static final int WRITES_MAX = 1 << 14;
     private static final int BYTES_MIN = 256;
 
-    /** Slightly below 4 MiB, so that the array with its header fills complete heap regions. */
+    /**
+     * The size limit of a segment's data, unless a single write is larger. It is slightly below 4
+     * MiB, so that the array with its header fills complete heap regions.
+     */
     private static final int BYTES_MAX = (4 << 20) - 64;
 
     /**
@@ -154,7 +157,10 @@ final class Segment {
         return (slot & INDEX_MASK) - 1;
     }
 
-    /** Compares the key of a write with another: by column family, then by bytes. */
+    /**
+     * Compares the key of the write at {@code index} with {@code key} in the column family {@code
+     * incarnation}: by column family, then by bytes.
+     */
     int compare(int index, long incarnation, Bytes key) {
         int byFamily = Long.compare(incarnations[index], incarnation);
         return byFamily != 0 ? byFamily : key(index).compareTo(key);

@@ -14,7 +14,10 @@ import java.util.Optional;
 /** The sessions of clients: a {@link SessionTable} that is persisted in the store. */
 final class Sessions {
 
-    /** Larger outcomes, such as long replies of programs, are kept only in the store. */
+    /**
+     * The largest outcome that is kept in memory. Larger ones, such as long replies of programs,
+     * are kept only in the store.
+     */
     private static final int IN_MEMORY_BYTES_MAX = 256;
 
     private record Rows(Changes changes) implements SessionTable.Changes {
@@ -34,7 +37,10 @@ final class Sessions {
         }
     }
 
-    /** In this table, an empty outcome stands for one that is kept only in the store. */
+    /**
+     * The sessions in memory. An empty outcome in this table is a placeholder for an outcome that
+     * is kept only in the store.
+     */
     private final SessionTable table = new SessionTable(SessionCall.SEQUENCES_OPEN_MAX);
 
     /** The group's time. */

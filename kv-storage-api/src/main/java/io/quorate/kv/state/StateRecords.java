@@ -24,7 +24,7 @@ final class StateRecords {
         void record(Bytes key, Bytes value);
     }
 
-    /** Whether a command was ever applied. */
+    /** Whether the state's records exist, which they do once any command was applied. */
     static boolean exist(KvView view) {
         return view.columnFamilies().contains(Layout.FAMILY);
     }

@@ -25,7 +25,10 @@ record StateView(KvView store, PackedMeta meta, Window window) implements StateR
                 meta.common().oldest());
     }
 
-    /** A view with a private window, which is loaded from the store. */
+    /**
+     * A view that loads its own {@link Window} of recent writes from the store, instead of using
+     * the shared one.
+     */
     static StateView load(KvView store) {
         return new StateView(store, StateRecords.packedMeta(store), Window.load(store));
     }

@@ -211,7 +211,10 @@ final class StateWriter {
             return programs.run(version, run, sessions.nowMillis(), changes);
         }
 
-        /** Upgrades the state, and sets the time offset if an argument holds one. */
+        /**
+         * Executes {@link VersionedStore#UPGRADE}, and sets the time offset if an argument holds
+         * one.
+         */
         private KvOutcome upgrade(List<Bytes> arguments) {
             if (!arguments.isEmpty()) {
                 Optional<TimeOffset> offset = TimeOffset.decode(arguments.get(0));
@@ -299,12 +302,14 @@ final class StateWriter {
         return programs;
     }
 
-    /** The statistics as of the last step, without the size of the store. */
+    /** The statistics as of the last {@link #applyStep}, without the size of the store. */
     KvStatistics statistics() {
         return statistics;
     }
 
-    /** As {@link VersionedStore#outdated}. */
+    /**
+     * The number of unreadable versions that are still stored; see {@link VersionedStore#outdated}.
+     */
     int outdated() {
         return outdated;
     }

@@ -48,13 +48,16 @@ final class Tables {
         nextDeadlines.put(table, summary.nextDeadline());
     }
 
-    /** Whether a key of the column family with this incarnation ever had a deadline. */
+    /**
+     * Whether any key of a column family ever had a deadline. {@code incarnation} is the version
+     * that created the column family.
+     */
     boolean hasDeadlines(long incarnation) {
         return !nextDeadlines.isEmpty()
                 && nextDeadlines.containsKey(StoredTable.deadlinesFamily(incarnation));
     }
 
-    /** The state with the changes of the batch so far. */
+    /** A reader of the stored state with the batch's {@code changes} so far on top. */
     StateReader reader(Changes changes, Families families) {
         return new StateReader() {
             @Override

@@ -26,8 +26,8 @@ public record TimeOffset(long millis, List<Long> earlier) {
     private static final int EARLIER_MAX = 8;
 
     /**
-     * The tolerance for recognizing that a backward step of the clocks was undone: after a forward
-     * step, the clocks may be this far behind their original time, and still count as restored.
+     * The tolerance for recognizing that the clocks, after being stepped back, were stepped forward
+     * again: they may remain this far behind their original time, and still count as restored.
      */
     private static final long DRIFT_MILLIS_MAX = 60_000;
 
@@ -75,8 +75,9 @@ public record TimeOffset(long millis, List<Long> earlier) {
     }
 
     /**
-     * The command that sets this offset. It is the {@link VersionedStore#UPGRADE} with an argument,
-     * and also upgrades the state, so propose it only once all replicas support that.
+     * The command that sets this offset. It is a {@link VersionedStore#UPGRADE} command with an
+     * argument, and so also upgrades the state. Propose it only once all replicas support the
+     * upgrade.
      */
     public KvCommand.Run command(KvLimits limits, List<NodeId> members) {
         return new KvCommand.Run(VersionedStore.UPGRADE, List.of(encode()), limits, members);

@@ -129,7 +129,10 @@ final class Transactions {
         return new KvOutcome.Done(version);
     }
 
-    /** Begins the draft of a program call or a time tick. */
+    /**
+     * Creates a {@link Draft}, which collects the tentative changes of a program call or a time
+     * tick.
+     */
     Draft draft(Changes changes, Draft.Mode mode) {
         return new Draft(tables.reader(changes, families), mode);
     }
@@ -176,9 +179,10 @@ final class Transactions {
     }
 
     /**
-     * Sets or removes a key, and adds its image to {@code images}. Returns the bytes that the write
-     * counts towards the history window's size limit. A deletion counts the size of the deleted
-     * value, so that the window keeps little deleted data on disk.
+     * Sets or removes a key, and appends its encoded old value to {@code images}, or its new value
+     * if writes are deferred. Returns the bytes that the write counts towards the history's size
+     * limit. A deletion counts the size of the deleted value, so that the history keeps little
+     * deleted data on disk.
      */
     private long set(WrittenKey key, Optional<Bytes> value, List<Bytes> images, Changes changes) {
         if (history.defersWrites()) {
@@ -274,9 +278,9 @@ final class Transactions {
     }
 
     /**
-     * As {@link VersionHistory#newestIn}, but skips the ranges that were already checked. Those had
-     * no conflict, so the result is the same, and many reads of one range cost no more than one
-     * read.
+     * The newest version that wrote into {@code range}, as {@link VersionHistory#newestIn} returns
+     * it, but skipping the parts in {@code checked}. Those had no conflict, so the result is the
+     * same, and many reads of one range cost no more than one read.
      */
     private long newestInUnchecked(KeyRange range, long readVersion, RangeSet checked) {
         long newest = 0;

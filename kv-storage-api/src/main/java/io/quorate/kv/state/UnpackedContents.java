@@ -27,9 +27,9 @@ public final class UnpackedContents implements KvContents {
     }
 
     /**
-     * The contents of a store that {@link KvStore#defersWrites defers writes}, in the portable
-     * form: with the current values, and with before-images. Reading them loads the window into
-     * memory.
+     * The contents of a store that {@link KvStore#defersWrites defers writes}, in the form that
+     * other stores have: each key with its current value, and the old values (before-images) in the
+     * history. Reading the contents loads the history into memory.
      *
      * @param held a pinned view of the same state; {@code stored} is read while a query on this
      *     view runs
@@ -59,16 +59,20 @@ public final class UnpackedContents implements KvContents {
         private final Visitor target;
 
         /**
-         * Before-images from packs that are not emitted yet. Once sorted, the smallest key is last.
+         * The old values (before-images) that were taken out of history packs, and not yet passed
+         * to the visitor. Once sorted, the smallest key is last.
          */
         private final List<KvEntry> images = new ArrayList<>();
 
-        /** The incarnations of the existing column families. */
+        /** For each existing column family, the version that created it. */
         private final Set<Long> incarnations = new HashSet<>(Set.of(0L));
 
         private boolean inState;
 
-        /** Null unless the current column family may contain packs. */
+        /**
+         * The metadata of the packed history; null unless the current column family may contain
+         * {@link HistoryPack}s.
+         */
         private @Nullable PackedMeta meta;
 
         Unpacker(Visitor target) {

@@ -65,7 +65,7 @@ final class VersionHistory {
         return kept.size() + expired.size();
     }
 
-    /** The number of unreadable versions that are still stored. */
+    /** The number of versions that are too old to be read, but are still stored. */
     int outdated() {
         return expired.size();
     }
@@ -153,7 +153,12 @@ final class VersionHistory {
         kept.add(version, record.weight());
     }
 
-    /** Adds the writes of the newest version, with images as in a {@link HistoryPack.Version}. */
+    /**
+     * Adds the writes of the newest version.
+     *
+     * @param images the old or new value of each written key, as described at {@link
+     *     HistoryPack.Version}
+     */
     void add(long version, HistoryRecord record, List<Bytes> images, Changes changes) {
         Invariant.check(
                 version > oldest,
@@ -199,8 +204,8 @@ final class VersionHistory {
     }
 
     /**
-     * Advances the window for the command of {@code version}, and deletes history that has left the
-     * window.
+     * Advances the oldest readable version for the command at {@code version}, and deletes history
+     * that is too old to be read.
      */
     void advance(long version, Changes changes) {
         Invariant.check(
@@ -219,9 +224,9 @@ final class VersionHistory {
         if (defersWrites()) {
             changes.reserve(weight - kept.weight());
         }
-        // After the upgrade, delete all expired history at once. The before-images of deferred
-        // writes are derived from the stored values, and become wrong when writes that leave the
-        // window overwrite those values.
+        // Once upgrade() has been applied, delete all expired history at once. The old value of a
+        // deferred write is derived from the stored value, and so becomes wrong when a write that
+        // leaves the history overwrites that stored value.
         deleteExpired(upgraded ? Integer.MAX_VALUE : VersionedStore.DELETED_PER_COMMAND, changes);
     }
 
@@ -232,9 +237,9 @@ final class VersionHistory {
     }
 
     /**
-     * Applies the {@link VersionedStore#UPGRADE}: from now on a put counts the size of its new
-     * value towards the window's limit, instead of the size of the replaced value. Does nothing the
-     * second time.
+     * Applies the {@link VersionedStore#UPGRADE}: from then on, a put counts the size of its new
+     * value towards the history's size limit, instead of the size of the replaced value. Does
+     * nothing the second time.
      */
     void upgrade(Changes changes) {
         if (!upgraded) {
@@ -245,10 +250,10 @@ final class VersionHistory {
     }
 
     /**
-     * Deletes the before-images of a dropped column family, if the state is upgraded. A store that
-     * defers writes derives these images from the column family, and so loses them with it. Other
-     * stores must delete them to have the same contents. Images in packs stay stored, but {@link
-     * UnpackedContents} omits them.
+     * Deletes the before-images (old values) of a dropped column family, if {@link #upgrade} has
+     * been applied. A store that defers writes derives these images from the column family, and so
+     * loses them with it. Other stores must delete them to have the same contents. Images in a
+     * {@link HistoryPack} stay stored, but {@link UnpackedContents} omits them.
      */
     void familyDropped(long incarnation, Changes changes) {
         if (upgraded) {
@@ -269,7 +274,7 @@ final class VersionHistory {
                 });
     }
 
-    /** Ends a batch: stores the deferred writes that have left the window, and the metadata. */
+    /** Ends a batch: stores the metadata, and the deferred writes that have left the history. */
     void finish(long nowMillis, boolean hasPrograms, Changes changes) {
         Invariant.check(
                 !upgraded || expired.isEmpty(),
@@ -294,8 +299,8 @@ final class VersionHistory {
     }
 
     /**
-     * Called once the batch is stored. Frees the writes that have left the window, since readers
-     * now find them in the store.
+     * Called once the batch is stored. Frees the writes that have left the history, since readers
+     * then find them in the store.
      */
     void stored() {
         window = window.dropThrough(oldest);

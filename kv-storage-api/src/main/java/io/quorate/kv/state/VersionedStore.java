@@ -60,7 +60,7 @@ public final class VersionedStore {
      */
     public static final int DELETED_PER_COMMAND = 4;
 
-    /** The size of changes at which a step of {@link #applyInSteps} ends. */
+    /** {@link #applyInSteps} stores the pending changes whenever they reach this size. */
     private static final long STEP_BYTES = 4 << 20;
 
     private static final System.Logger LOG = System.getLogger(VersionedStore.class.getName());

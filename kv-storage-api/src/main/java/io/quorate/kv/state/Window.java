@@ -110,8 +110,8 @@ final class Window {
     }
 
     /**
-     * Of the segments that end at or below {@code version}, the returned window keeps only the
-     * newest. A reader that has just opened a view of the store may still need that one.
+     * Returns a window without the segments that end at or below {@code version}, except the newest
+     * of them: a reader that has just opened a view of the store may still need it.
      */
     Window dropThrough(long version) {
         Invariant.check(
@@ -180,8 +180,8 @@ final class Window {
     }
 
     /**
-     * The first write of a key in the versions ({@code above}, {@code through}] that has a packed
-     * before-image; null if there is none.
+     * The first write of a key above version {@code above}, up to and including {@code through},
+     * whose before-image is stored in a {@link HistoryPack}; null if there is none.
      */
     @Nullable Write firstPacked(long above, long through, long incarnation, Bytes key) {
         int hash = Segment.hash(incarnation, key);

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Iterates over the distinct keys that several segments contain in a range, in order. */
+/**
+ * Iterates in order over the distinct keys of a range that were written in several {@link Segment}s
+ * of the history.
+ */
 final class WindowKeys {
 
     /** The remaining keys of one segment. */

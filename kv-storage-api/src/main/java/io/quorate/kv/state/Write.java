@@ -14,8 +14,8 @@ record Write(Segment segment, int index) {
          */
         DEFERRED,
         /**
-         * The store has the new value. The image is the old value; empty if the value did not
-         * change.
+         * The store has the new value. The write's {@link Write#image} is the old value; empty if
+         * the value did not change.
          */
         PACKED,
         /**
@@ -46,12 +46,15 @@ record Write(Segment segment, int index) {
         return segment.key(index);
     }
 
-    /** The image, encoded by {@link Layout#image}. The result is a view of the segment's memory. */
+    /**
+     * The value that is kept with this write, new or old depending on its {@link Kind}, encoded by
+     * {@link Layout#image}. The result is a view of the segment's memory.
+     */
     Bytes image() {
         return segment.image(index);
     }
 
-    /** The value in the image, as a copy that a caller may keep. */
+    /** The new value of a {@link Kind#DEFERRED} write, as a copy that the caller may keep. */
     Optional<Bytes> value() {
         Invariant.check(
                 isDeferred(), "the window does not hold the new value of version %d", version());

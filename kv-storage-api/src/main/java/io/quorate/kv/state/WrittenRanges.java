@@ -21,7 +21,10 @@ final class WrittenRanges {
 
     private record Written(long version, KeyRange range) {}
 
-    /** The boundaries of each column family. */
+    /**
+     * For each column family, the keys at which its intervals start, each with the newest version
+     * that wrote into that interval.
+     */
     private final Map<String, TreeMap<Bytes, Long>> boundaries = new HashMap<>();
 
     private final ArrayDeque<Written> byAge = new ArrayDeque<>();
@@ -75,7 +78,10 @@ final class WrittenRanges {
         }
     }
 
-    /** Removes a boundary if the intervals on both sides are too old to cause conflicts. */
+    /**
+     * Removes the boundary between two key intervals if the last writes to both are too old to
+     * cause conflicts.
+     */
     private static void forgetBoundary(TreeMap<Bytes, Long> family, Bytes at, long oldest) {
         Long above = family.get(at);
         Map.Entry<Bytes, Long> below = family.lowerEntry(at);

@@ -35,7 +35,9 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
         context.fireChannelRead(channel);
     }
 
-    /** The permit of a connection that this handler has passed on. */
+    /**
+     * The {@link ConnectionLimit} permit that this handler acquired when it accepted the channel.
+     */
     static ConnectionLimit.Permit permit(Channel channel) {
         return channel.attr(PERMIT).get();
     }

@@ -81,7 +81,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
      * @param bytesMax the largest frame
      * @param skippedBytesMax the largest oversized frame that is skipped; a larger one closes the
      *     connection
-     * @param memory counts a change in the bytes of an incomplete frame, or refuses it
+     * @param memory accounts for the buffered bytes of an incomplete frame, and may refuse more
      * @param frameTimeoutNanos how long a frame may take to arrive
      */
     FrameDecoder(int bytesMax, int skippedBytesMax, Memory memory, long frameTimeoutNanos) {

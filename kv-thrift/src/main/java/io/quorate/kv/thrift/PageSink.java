@@ -31,7 +31,7 @@ final class PageSink<A extends Message> implements KvSink<A> {
         this.none = none;
     }
 
-    /** Sets the stream that is cancelled once its reply has arrived. */
+    /** Sets the stream that this sink cancels once it has received a reply. */
     void attach(KvStream opened) {
         boolean finished;
         synchronized (this) {

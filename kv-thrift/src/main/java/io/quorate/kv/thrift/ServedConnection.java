@@ -250,8 +250,8 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                 batch.add(frame);
             }
             bytes += call.heldBytes;
-            // Removed only once its reply is written, because a closing front end waits for the
-            // calls in this set.
+            // The call leaves inFlight only when its reply is written, because a closing front end
+            // waits for the calls in that set.
             inFlight.remove(call);
         }
         batch.flush();

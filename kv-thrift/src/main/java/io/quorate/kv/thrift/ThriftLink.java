@@ -146,7 +146,8 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                         .connect(new InetSocketAddress(addresses[next], node.port()));
         channel = attempt.channel();
         attempt.addListener(
-                // If no socket can be created, the listener runs outside the event loop.
+                // Switch to the event loop: if no socket can be created, Netty calls this listener
+                // on another thread.
                 done -> execute(() -> onConnectResult(attempt, addresses, next)));
     }
 
@@ -266,7 +267,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         pingSent = false;
         Frame frame = Frame.read(bytes);
         ThriftCall<?> call = calls.findSent(frame.message().seqid);
-        // The reply may be for a call that has timed out.
+        // The call is null if it has already timed out.
         if (call != null) {
             try {
                 call.readResponse(frame);

@@ -1,4 +1,4 @@
-/** The measured parts of engines. */
+/** The interface through which the benchmarks reach an engine's internal parts. */
 @NullMarked
 package io.quorate.microbench.parts;
 

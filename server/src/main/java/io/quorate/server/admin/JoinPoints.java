@@ -26,7 +26,10 @@ final class JoinPoints {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinPoints.class);
 
-    /** While a snapshot is written, empty replies at this interval keep the learner waiting. */
+    /**
+     * The interval of the empty replies that keep the learner from timing out while a snapshot is
+     * being written.
+     */
     private static final long KEEPALIVE_SECONDS = 10;
 
     private final SwitchableEngine engine;

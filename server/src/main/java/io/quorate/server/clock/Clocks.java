@@ -47,15 +47,16 @@ public final class Clocks implements NodeService, StatusPart {
     private boolean wasWrong;
 
     /**
-     * Whether the correction of the cluster's time is overdue, so that calls no longer wait for it.
+     * Whether the correction of the cluster's time is overdue, so that calls of programs stop
+     * waiting for it.
      */
     private volatile boolean correctionIsLate;
 
     /**
-     * The last offset for which this node's estimate of the group's time had caught up with the
-     * wall clocks. Until it has, a lag behind the clocks may just be this node's downtime, so it is
-     * not treated as a clock jump. This is not a boolean, because log replay may still change the
-     * offset.
+     * The last {@link TimeOffset} under which this node's estimate of the group's time had caught
+     * up with the wall clocks. Until the estimate has caught up, its lag may just be this node's
+     * downtime, so the lag is not treated as a clock jump. This field is not a boolean, because log
+     * replay may still change the offset.
      */
     private volatile TimeOffset caughtUpWith = TimeOffset.NONE;
 
@@ -96,8 +97,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * The offset in the applied state. When it changes, this node restarts its estimate of the
-     * group's time from the leader's timestamp.
+     * The {@link TimeOffset} in the applied state. When it changes, this node restarts its estimate
+     * of the group's time from the leader's timestamp.
      */
     private TimeOffset offset() {
         TimeOffset offset = store.timeOffset();
@@ -169,8 +170,8 @@ public final class Clocks implements NodeService, StatusPart {
 
     /** Compares the cluster's time with the clocks as they are now. */
     TimeGap gap() {
-        // Use the same clock readings as timestamps do. Otherwise a correction would move the
-        // group's time.
+        // Use the same clock readings as the timestamps of commands do. Otherwise correcting the
+        // cluster's time would move the group's time too.
         readings.adoptOwnClock(clusterMillis() + TOLERANCE_MILLIS);
         long cluster = clusterMillis();
         long ahead = readings.beyondMajorityMillis(cluster);

@@ -46,18 +46,19 @@ public final class TimeCorrection implements NodeService, StatusPart {
 
     private static final long PERIOD_MILLIS = 250;
 
-    /** How long calls of programs wait for a correction. */
+    /** How long calls of programs wait for a pending correction of the cluster's time. */
     private static final long CALLS_WAIT_MILLIS = 750;
 
     /**
-     * After a gap has lasted this long, it cannot be caused by delayed clock readings from peers,
-     * so it is corrected even if this node's own clock does not confirm it.
+     * Once a gap between the cluster's time and the clocks has lasted this long, delayed clock
+     * readings from peers cannot be its cause. It is then corrected even if this node's own clock
+     * does not confirm it.
      */
     private static final long LASTING_MILLIS = 5_000;
 
     /**
-     * {@link #isStoredTimeStale} ignores earlier offsets that differ from the current one by less
-     * than this, since they could delay deadlines only a little.
+     * {@link #isStoredTimeStale} ignores earlier time offsets that differ from the current one by
+     * less than this, since they could delay the expiry of keys only a little.
      */
     private static final long HARMLESS_MILLIS = 60_000;
 
@@ -77,7 +78,10 @@ public final class TimeCorrection implements NodeService, StatusPart {
     private final Scheduler scheduler;
     private final RecurringTask proposals;
 
-    /** The current gap; null unless this node is the leader and has observed one. */
+    /**
+     * The current gap between the cluster's time and the clocks; null unless this node is the
+     * leader and has observed one.
+     */
     private volatile @Nullable Observed observed;
 
     public TimeCorrection(
@@ -133,8 +137,8 @@ public final class TimeCorrection implements NodeService, StatusPart {
                 && (gap.isConfirmed() || hasLasted(seen, LASTING_MILLIS))
                 && gap.areClocksPlausible()
                 && hasEnoughClocks(gap)
-                // A correction also runs the state upgrade, which deletes all outdated versions at
-                // once. So wait until none is left.
+                // A correction also applies VersionedStore.UPGRADE, which would delete all outdated
+                // versions of the history at once. So wait until none is left.
                 && store.outdated() == 0
                 && memberWithoutOffsets().isEmpty();
     }
@@ -172,8 +176,9 @@ public final class TimeCorrection implements NodeService, StatusPart {
     }
 
     /**
-     * Proposes a correction if one is needed. It first does a linearizable read, because a new
-     * leader's time and offset are outdated until it has applied its log.
+     * Proposes a correction of the cluster's time if one is needed. It first does a linearizable
+     * read, because a new leader's stored time and time offset are outdated until it has applied
+     * its log.
      */
     private CompletionStage<Long> propose() {
         return engine.read(ReadMode.LINEARIZABLE)

@@ -14,7 +14,7 @@ public record CertificateRenewal(String remedy, String command) {
     /** The prefix of the names of the certificate authorities that {@code quorate init} creates. */
     private static final String OWN_ISSUER = "CN=quorate ";
 
-    /** The renewal of a certificate that a node uses. */
+    /** The advice on how to renew a certificate that a node uses. */
     public static CertificateRenewal of(CertificateValidity certificate) {
         Path folder = certificate.file().toAbsolutePath().getParent();
         Path cluster = folder == null || !folder.endsWith("tls") ? null : folder.getParent();

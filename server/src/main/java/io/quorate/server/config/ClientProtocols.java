@@ -46,7 +46,10 @@ public final class ClientProtocols {
         return Settings.of(protocol, given);
     }
 
-    /** The key of the address of a member, in its table. */
+    /**
+     * The key for a member's address of this protocol, within the member's {@code
+     * [[cluster.members]]} table in the config.
+     */
     public static String addressKey(String protocol) {
         return protocol.equals(MAIN) ? "client_address" : protocol + "_address";
     }

@@ -62,7 +62,7 @@ public record Config(
             furtherAddresses = Map.copyOf(furtherAddresses);
         }
 
-        /** Its address for clients over a protocol; empty if not given. */
+        /** The member's address for clients over a protocol; empty if not given. */
         public String clientAddress(String protocol) {
             return protocol.equals(ClientProtocols.MAIN)
                     ? clientAddress

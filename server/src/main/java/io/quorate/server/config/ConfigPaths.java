@@ -64,7 +64,10 @@ final class ConfigPaths {
         return legacy.dataDirectory(Path.of(given), normal).orElse(normal).toString();
     }
 
-    /** The folders of nodes that the first release left outside of {@link #data}. */
+    /**
+     * The nodes' folders that Quorate's first release created outside the directory that {@link
+     * #data} returns.
+     */
     Map<NodeId, Path> legacyFolders(String given) {
         return legacy.nodeFolders(Path.of(given), resolve(given));
     }

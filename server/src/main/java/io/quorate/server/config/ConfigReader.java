@@ -291,9 +291,9 @@ public final class ConfigReader {
         }
 
         /**
-         * Checks the listen address in {@code key}. If it is not set, the node listens at its
-         * member address {@code addressKey}, which is added to {@code loopbackOnly} unless it may
-         * be exposed.
+         * Checks the listen address in the setting {@code key}. If that is not set, the node
+         * listens at the address under {@code addressKey} in its member table; {@code addressKey}
+         * is then added to {@code loopbackOnly}, unless {@code mayExpose}.
          */
         private void checkListen(
                 String key, String addressKey, boolean mayExpose, Set<String> loopbackOnly) {

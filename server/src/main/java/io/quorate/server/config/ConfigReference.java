@@ -70,7 +70,7 @@ public final class ConfigReference {
         }
     }
 
-    /** The complete page, with a final newline. */
+    /** The complete settings reference in Markdown, with a final newline. */
     public String markdown() {
         List<Setting> left = new ArrayList<>(schema.settings().values());
         Map<String, List<Setting>> parts = new LinkedHashMap<>();

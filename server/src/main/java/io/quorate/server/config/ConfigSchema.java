@@ -73,7 +73,7 @@ final class ConfigSchema {
     private static final Pattern PROTOCOL_KEY =
             Pattern.compile("(?:server\\.|quorate_server_)?([a-z][a-z0-9-]*)_(?:listen|address)");
 
-    /** The client protocols that have their own keys. */
+    /** The additional client protocols, each of which has its own config keys. */
     final List<KvFrontEndProvider> protocols = ClientProtocols.further();
 
     private final Map<Part, Providers<? extends Provider>> providers = new EnumMap<>(Part.class);

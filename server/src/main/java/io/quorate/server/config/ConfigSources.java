@@ -25,7 +25,10 @@ import org.tomlj.TomlTable;
 /** The values of a config, by full key: from a file, then the environment, then --set. */
 final class ConfigSources {
 
-    /** The error for an unsupported key of another program that may restrict access. */
+    /**
+     * The error for an unsupported key in another program's config, if that key may restrict
+     * access.
+     */
     private static final String MAY_PROTECT =
             "is not supported, and may be a setting of security; set server.tls_*,"
                     + " transport.grpc.tls_* and server.users instead";
@@ -39,7 +42,7 @@ final class ConfigSources {
     /** Resolves the paths in the file; null without a file. */
     @Nullable ConfigPaths paths;
 
-    /** How the file numbers the members. */
+    /** How the config file's member numbers map to node IDs. */
     Numbers numbers = Numbers.OWN;
 
     /** The name of the file that was read; null without a file. */

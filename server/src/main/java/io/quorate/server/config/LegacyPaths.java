@@ -55,7 +55,7 @@ final class LegacyPaths {
     private final Consumer<String> warning;
 
     /**
-     * Reads the comments of a config file.
+     * Detects from the comments in a config file whether it may be from the first release.
      *
      * @param text the content of the file
      * @param folder the folder of the file
@@ -90,10 +90,10 @@ final class LegacyPaths {
 
     /**
      * The directory that {@code server.data_dir} refers to in a config of the first release; empty
-     * if the normal rule applies.
+     * if the path needs no special treatment.
      *
-     * @param normal the directory by the normal rule
-     * @throws IllegalArgumentException if it may hold the data of another cluster
+     * @param normal the directory if a relative path is resolved against the config file, as usual
+     * @throws IllegalArgumentException if the directory may hold the data of another cluster
      */
     Optional<Path> dataDirectory(Path given, Path normal) {
         if (given.isAbsolute()) {
@@ -149,8 +149,9 @@ final class LegacyPaths {
     }
 
     /**
-     * The file that a setting other than {@code server.data_dir} refers to; empty if the normal
-     * rule applies. The file's name may contain {@code {node}}.
+     * The file that a setting other than {@code server.data_dir} refers to in a config of the first
+     * release; empty if the usual path, {@code normal}, applies. The file's name may contain {@code
+     * {node}}.
      */
     Optional<Path> file(String key, Path given, Path normal) {
         if (given.isAbsolute()) {

@@ -88,7 +88,8 @@ public record NodeConfig(
     }
 
     /**
-     * Its address for clients over a protocol, {@code host:port}; empty if it does not serve it.
+     * The node's address for clients over a protocol, {@code host:port}; empty if the node does not
+     * serve that protocol.
      */
     public Optional<String> clientAddress(String protocol) {
         return protocol.equals(ClientProtocols.MAIN)

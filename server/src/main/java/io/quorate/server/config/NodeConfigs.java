@@ -189,8 +189,8 @@ public final class NodeConfigs {
 
     /**
      * The limits of keys, values and commands. Every leader must accept the same commands, or a
-     * client's retry could fail after an election. So the command limit stays at that of earlier
-     * versions unless an operator sets it.
+     * client's retry could fail after an election. So, unless an operator sets it, the size limit
+     * for commands is the one that earlier releases use.
      */
     private static KvLimits kvLimits(Config config, Settings typed, DeploymentMode mode) {
         int key = Math.toIntExact(typed.size(ConfigSchema.KEY_BYTES));

@@ -27,7 +27,7 @@ public final class NodeFolder {
 
     private static final String MARKER = "started-by";
 
-    /** A folder at the root of some file systems. */
+    /** A folder that some file systems create at their root, and that holds no files of a node. */
     private static final String LOST_AND_FOUND = "lost+found";
 
     private static final String SET_ASIDE = "set-aside-";
@@ -84,7 +84,7 @@ public final class NodeFolder {
         for (Path entry : entries) {
             DurableFiles.move(entry, aside.resolve(entry.getFileName()));
         }
-        // The reserve only occupies space, and the next start creates it again.
+        // The file "reserve" only sets disk space aside, and the next start creates it again.
         DurableFiles.delete(aside.resolve("reserve"));
         return Optional.of(aside);
     }
@@ -163,7 +163,10 @@ public final class NodeFolder {
         return nodes;
     }
 
-    /** Whether a node was started here by a version that writes the marker. */
+    /**
+     * Whether the folder has the marker file that {@link #startedBy} writes. Older releases do not
+     * write it.
+     */
     boolean hasMarker() {
         return Files.exists(marker());
     }
@@ -185,15 +188,16 @@ public final class NodeFolder {
                     ? Optional.empty()
                     : Optional.of(other);
         } catch (IOException | RuntimeException e) {
-            // There is no marker, or the paths in it no longer exist.
+            // There is no marker file, or the paths in it no longer exist.
             return Optional.empty();
         }
     }
 
     /**
-     * Writes the marker for a node that was started here, unless the node keeps no files.
+     * Records in the folder's marker file that the node was started with {@code config}, unless the
+     * node keeps no files.
      *
-     * @param config its config file; the working directory if it has none
+     * @param config the node's config file; the working directory if it has none
      */
     public void startedBy(Path config) {
         if (!Files.isDirectory(folder)) {
@@ -204,8 +208,8 @@ public final class NodeFolder {
         try {
             Files.write(marker(), lines);
         } catch (IOException e) {
-            // The marker is optional. Without it, a later start with a different config is just not
-            // detected.
+            // The marker file is optional. Without it, a later start with a different config is
+            // just not detected.
         }
     }
 }

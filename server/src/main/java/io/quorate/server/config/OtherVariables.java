@@ -18,7 +18,7 @@ final class OtherVariables {
      */
     static final String CONFIG = "QUORATE_CONFIG";
 
-    /** The variables of the command itself, and of scripts that start it. */
+    /** The variables of the {@code quorate} command itself, and of scripts that start it. */
     private static final Set<String> OF_THE_COMMAND =
             Set.of(
                     "QUORATE_PLUGINS",
@@ -34,15 +34,18 @@ final class OtherVariables {
                     "QUORATE_TOKEN_FILE");
 
     /**
-     * The variables that Kubernetes sets for a Service, and Docker for a link, whose name begins
-     * with quorate.
+     * The variables that Kubernetes sets for a Service, or Docker for a container link, if the name
+     * of the Service or link begins with "quorate".
      */
     private static final Pattern OF_A_SERVICE =
             Pattern.compile(
                     "QUORATE_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|ENV_\\w+"
                             + "|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
-    /** The value of such a variable: the address of a Service, or the name of a link. */
+    /**
+     * The value that Kubernetes or Docker gives a variable ending in {@code _PORT} or {@code
+     * _NAME}: the address of a Service, or the name of a container link.
+     */
     private static final Pattern ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*|/\\S+/\\S+");
 
     /** The variables that container images commonly set as metadata, such as their version. */

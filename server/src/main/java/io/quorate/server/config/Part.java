@@ -42,7 +42,7 @@ public enum Part {
         return given;
     }
 
-    /** The same settings with their types. */
+    /** The settings of {@code provider} from {@code values}, converted to their types. */
     Settings settings(Provider provider, Map<String, String> values) {
         return Settings.of(provider, given(provider, values));
     }

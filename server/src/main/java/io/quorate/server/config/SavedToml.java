@@ -22,7 +22,10 @@ record SavedToml(String text, TomlParseResult parsed) {
     /** The character that decoding substitutes for invalid UTF-8. */
     private static final String UNKNOWN = "\uFFFD";
 
-    /** A larger file is unlikely to be a config, and would use too much memory. */
+    /**
+     * The largest file that is read. A larger one is unlikely to be a config, and would use too
+     * much memory.
+     */
     private static final int BYTES_MAX = 2 << 20;
 
     static SavedToml read(Path file) throws IOException {

@@ -55,7 +55,10 @@ final class SecurityChecks {
                 && TokenText.isToken(value);
     }
 
-    /** Whether a key of another program looks as if it restricts access. */
+    /**
+     * Whether a setting from another product's config file looks as if it restricts access, as one
+     * for TLS or a password does.
+     */
     static boolean isProtection(String key, String value) {
         return PROTECTION.matcher(key).find() && !List.of("", "false", "none").contains(value);
     }

@@ -14,7 +14,7 @@ public final class Similar {
         Optional<String> best = Optional.empty();
         int bestDistance = Math.max(2, word.length() / 4) + 1;
         for (String candidate : new TreeSet<>(known)) {
-            // A key with the right name but in the wrong section has an edit distance of 1.
+            // A key with the right name but in the wrong section counts as one edit away.
             int distance = last(candidate).equals(last(word)) ? 1 : distance(word, candidate);
             if (distance < bestDistance) {
                 best = Optional.of(candidate);

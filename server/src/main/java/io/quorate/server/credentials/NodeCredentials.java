@@ -106,7 +106,7 @@ public final class NodeCredentials implements NodeService {
         return users;
     }
 
-    /** TLS for the client ports, which follows the files; empty for plain text. */
+    /** TLS for the client ports, reloaded when its files change; empty for plain text. */
     public Optional<KvTls> tls() {
         return config.clients().tls().map(files -> files.from(tls.orElseThrow()));
     }

@@ -53,7 +53,9 @@ final class GivenKeys {
         }
     }
 
-    /** Whether {@code key} is a remaining key, or a table that contains one. */
+    /**
+     * Whether {@code key} is a key that has not been consumed yet, or a table that contains one.
+     */
     boolean has(String key) {
         return left.containsKey(key)
                 || left.keySet().stream().anyMatch(k -> k.startsWith(key + "."));
@@ -97,7 +99,7 @@ final class GivenKeys {
         return List.copyOf(overridden);
     }
 
-    /** The keys that were not taken. */
+    /** The keys that no dialect has consumed. */
     Map<String, Given> left() {
         return Map.copyOf(left);
     }

@@ -17,7 +17,7 @@ public record Numbers(boolean fromZero, Optional<String> own) {
     /** The numbering of a native Quorate config, which needs no translation. */
     public static final Numbers OWN = new Numbers(false, Optional.empty());
 
-    /** The node ID of a member 0. */
+    /** The node ID for a member that the config file numbers 0. */
     public static final int ZERO = 100;
 
     /** Translates a member's number in the file to its node ID. */

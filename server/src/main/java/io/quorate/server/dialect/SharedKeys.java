@@ -99,7 +99,10 @@ final class SharedKeys {
                         });
     }
 
-    /** The dialects name the unit in the key; Quorate needs it after the number. */
+    /**
+     * The unit that a key's suffix names, such as {@code ms} for {@code _ms}; empty if none. Other
+     * programs' configs put the unit in the key, but Quorate needs it after the number.
+     */
     private static String unitOf(String key) {
         if (key.endsWith("_secs")) {
             return "s";

@@ -64,8 +64,8 @@ public final class Translation {
     }
 
     /**
-     * Makes the file's client addresses serve the given protocol. Nodes still call each other over
-     * the main protocol, so that protocol gets separate ports.
+     * Makes the file's client addresses serve {@code protocol}. Nodes still call each other over
+     * the default client protocol, which therefore gets separate ports.
      */
     void serveOver(String protocol) {
         if (protocol.equals(KvProtocol.DEFAULT)) {

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the digests of this replica with those of its peers, position by position. A position is
- * settled once a majority of the voters agrees; if their digest differs from that of this replica,
- * it has diverged. Used by one thread.
+ * settled once a majority of the voters has the same digest; if this replica's digest differs from
+ * it, this replica has diverged. Used by one thread.
  */
 final class DivergenceCheck {
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceCheck.class);
@@ -34,7 +34,7 @@ final class DivergenceCheck {
     private final Supplier<SortedMap<Long, Bytes>> own;
     private final PeerDigests peers;
 
-    /** All positions up to here are settled, or no longer compared. */
+    /** Positions up to this one are not compared again: they have a result, or were skipped. */
     private long settled;
 
     /**

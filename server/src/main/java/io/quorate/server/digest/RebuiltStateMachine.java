@@ -40,7 +40,10 @@ public final class RebuiltStateMachine implements StateMachine {
         }
     }
 
-    /** Called when the engine has started: all later snapshots come from other replicas. */
+    /**
+     * Called when the engine has started. Any snapshot that is restored after that comes from
+     * another replica.
+     */
     public void engineStarted() {
         started = true;
     }

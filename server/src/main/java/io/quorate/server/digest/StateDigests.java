@@ -144,7 +144,10 @@ final class StateDigests {
         return newest;
     }
 
-    /** All digests that peers' reports can be compared with. Any thread may call it. */
+    /**
+     * This replica's recent digests by position, for comparison with those that peers report. Any
+     * thread may call it.
+     */
     SortedMap<Long, Bytes> kept() {
         synchronized (kept) {
             return new TreeMap<>(kept);

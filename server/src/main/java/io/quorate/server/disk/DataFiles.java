@@ -9,7 +9,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 
-/** The files with a node's data: its log, its snapshots and its store, but not the reserve. */
+/**
+ * The files with a node's data: its log, its snapshots and its store, but not the file that
+ * reserves disk space.
+ */
 final class DataFiles {
 
     private final List<Path> folders;

@@ -96,7 +96,8 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private Disk diskOf(NodeId voter, EngineStatus status) {
         Optional<Boolean> isFull =
                 voter.equals(status.node()) ? Optional.of(disk.isFull()) : peers.isDiskFull(voter);
-        // A voter that did not accept leadership counts as having space, but is not chosen again.
+        // A voter that did not accept leadership is reported as UNKNOWN: it still counts as having
+        // space, but is not chosen as the next leader again.
         Disk withSpace = unwilling.contains(voter) ? Disk.UNKNOWN : Disk.HAS_SPACE;
         return isFull.map(full -> full ? Disk.FULL : withSpace)
                 .orElse(isInContact(status, voter) ? Disk.UNKNOWN : Disk.DOWN);

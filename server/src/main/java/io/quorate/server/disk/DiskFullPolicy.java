@@ -60,7 +60,7 @@ record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> success
             return ACCEPT_WRITES;
         }
         // A node with a full disk can still vote. If too few voters are up for an election, keep
-        // the leadership, or reads would fail too.
+        // the leadership: without a leader, reads would fail as well as writes.
         boolean canElect = rule.canElect(Set.copyOf(ids(voters, disk -> disk != Disk.DOWN)));
         Optional<NodeId> successor =
                 canDecide && canElect

@@ -88,7 +88,7 @@ final class Reserve {
      * Does not create a reserve, because the folder may belong to another node.
      */
     Space open() throws IOException {
-        // Keeps this check from growing the reserve: check() only counts this down to 1.
+        // check() decrements this once, and grows the reserve only at 0, so it will not grow it.
         checksToWait = 2;
         return check();
     }

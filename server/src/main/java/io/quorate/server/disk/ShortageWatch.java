@@ -43,8 +43,8 @@ final class ShortageWatch implements NodeService {
     }
 
     /**
-     * Starts in the first phase, so that no client's write reaches a store that could only be
-     * opened read-only.
+     * Starts in the first phase of the node's startup, so that writes are refused from the
+     * beginning if the store could only be opened read-only.
      */
     @Override
     public Phase phase() {

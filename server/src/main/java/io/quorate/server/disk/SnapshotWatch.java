@@ -56,8 +56,8 @@ final class SnapshotWatch implements NodeService, StatusPart {
     private volatile @Nullable Failure failure;
 
     /**
-     * Counts successful and failed snapshots, so that an outdated retry can detect that and do
-     * nothing.
+     * Counts successful and failed snapshots, so that a scheduled retry can detect that another
+     * attempt has ended meanwhile, and do nothing.
      */
     private long outcomes;
 
@@ -102,8 +102,8 @@ final class SnapshotWatch implements NodeService, StatusPart {
     public void start() {
         engine.addListener(this::onEvent);
         scheduler.everyBlocking(SIZE_PERIOD_MILLIS, () -> knownStateBytes = stateBytes.getAsLong());
-        // Require room for the entire store, since after a compaction even a checkpoint shares no
-        // files with the previous one.
+        // The next snapshot may need room for the entire store: after the store has compacted its
+        // files, even a checkpoint shares none with the previous checkpoint.
         scheduler.everyBlocking(
                 SPACE_PERIOD_MILLIS, () -> isCramped = spareBytes.getAsLong() < knownStateBytes);
     }

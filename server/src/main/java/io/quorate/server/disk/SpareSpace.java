@@ -12,7 +12,10 @@ import java.util.function.LongSupplier;
  */
 public final class SpareSpace {
 
-    /** Other writers share the disk, so the free space is checked again after this many bytes. */
+    /**
+     * How many bytes may be written before the free space is checked again, since other writers
+     * share the disk.
+     */
     private static final long STEP_BYTES = 1L << 20;
 
     private final Path folder;

@@ -8,12 +8,12 @@ interface Volume {
     /** The size of the disk; 0 if it is unknown, or the node has no files yet. */
     long sizeBytes() throws IOException;
 
-    /** How many more bytes the node can write, the reserved ones included. */
+    /** How many more bytes the node can write, including those that the ballast file reserves. */
     long freeBytes() throws IOException;
 
     /**
-     * The bytes by which the ballast file can grow; 0 if it is on another disk than the node's
-     * data.
+     * The bytes by which the ballast file can grow; 0 if that file is on another disk than the
+     * node's data.
      */
     long usableBytes() throws IOException;
 

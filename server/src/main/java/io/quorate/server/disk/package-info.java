@@ -1,6 +1,6 @@
 /**
- * Full disks: the reserve, the refusal of writes, and the transfer of leadership to a node with
- * free space.
+ * Handles full disks: keeps a reserve of disk space, refuses writes, and transfers leadership to a
+ * node with free space.
  */
 @NullMarked
 package io.quorate.server.disk;

@@ -26,8 +26,8 @@ final class ClientLoad implements NodeService, StatusPart {
     private static final long PERIOD_MILLIS = 5_000;
 
     /**
-     * A short lack of memory is ordinary backpressure. After this many periods, it is reported as a
-     * concern.
+     * After this many consecutive checks that find requests refused for lack of memory, the node
+     * reports a concern. A shorter lack is ordinary backpressure.
      */
     private static final int LASTING_PERIODS = 12;
 

@@ -32,7 +32,10 @@ final class ForwardingService implements KvService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ForwardingService.class);
 
-    /** Limits the quoted reason, so that the error message fits into a header. */
+    /**
+     * Limits the text of a failure that is quoted in an error message, so that the message fits
+     * into a protocol header.
+     */
     private static final int REASON_LENGTH_MAX = 300;
 
     private final KvService own;
@@ -48,7 +51,8 @@ final class ForwardingService implements KvService {
      * Creates a service.
      *
      * @param own serves the calls at this node
-     * @param clientAddress returns a member's address for the main protocol; empty if it is unknown
+     * @param clientAddress returns a member's address for the protocol over which nodes call each
+     *     other; empty if it is unknown
      * @param callersAddress returns a member's address for the protocol of this service's callers
      * @param timeoutNanos how long the leader may take
      */
@@ -142,7 +146,7 @@ final class ForwardingService implements KvService {
     /**
      * The leader's reply, with the members' addresses replaced by those for the caller's protocol.
      */
-    // The result has the type of the answer.
+    // The cast is safe: the translated reply has the same type as the original.
     @SuppressWarnings("unchecked")
     private <A extends Message> A forCaller(A reply) {
         if (!(reply instanceof ClusterHealthReply health)) {
@@ -155,7 +159,10 @@ final class ForwardingService implements KvService {
         return (A) translated.build();
     }
 
-    /** Logs that a leader does not answer: once, until it answers again. */
+    /**
+     * Records whether the leader answered. If it did not, logs a warning, but only once until it
+     * answers again.
+     */
     private void recordResult(String address, Reach reach, @Nullable Throwable failure) {
         if (failure == null) {
             reach.answered();

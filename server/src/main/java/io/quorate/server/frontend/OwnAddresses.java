@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The addresses of its front ends that a node announces to its peers. */
+/** The addresses of a node's front ends, as the node announces them to its peers. */
 record OwnAddresses(NodeConfig config, OpenPorts ports) {
 
     /**
@@ -35,8 +35,8 @@ record OwnAddresses(NodeConfig config, OpenPorts ports) {
     }
 
     /**
-     * The address that the config lists for this member takes precedence, since it may be that of a
-     * proxy.
+     * The address to announce, given the one that the config lists for this member; empty if that
+     * has no port. It takes precedence over the listen address, since it may be that of a proxy.
      */
     private Optional<String> configured(String address) {
         return HostPort.findLenient(address)

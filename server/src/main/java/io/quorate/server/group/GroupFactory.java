@@ -39,7 +39,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates those parts of the group that the config chooses, or that other modules define. */
+/**
+ * Creates the components of the key-value group whose implementation the config chooses, or whose
+ * classes belong to other modules.
+ */
 @Factory
 final class GroupFactory {
     private static final Logger LOG = LoggerFactory.getLogger(GroupFactory.class);

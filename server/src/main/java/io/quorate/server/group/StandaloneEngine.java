@@ -133,7 +133,10 @@ public final class StandaloneEngine implements ConsensusEngine {
         }
     }
 
-    /** The state of the store is unknown until it is opened again, so nothing more is applied. */
+    /**
+     * Stops this engine after a failure of the store. Nothing more is applied, since the store's
+     * state is unknown until it is reopened.
+     */
     private void fail(List<Proposal> batch, Throwable thrown) {
         LOG.error("the store failed; nothing is written until a restart", thrown);
         ConsensusError error = errorOf(thrown);

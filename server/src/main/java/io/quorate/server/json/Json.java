@@ -30,7 +30,7 @@ public final class Json {
         return toTree(this).toString();
     }
 
-    /** JSON has no NaN and no infinity, so these become null. */
+    /** Converts a value to Gson's tree. JSON has no NaN and no infinity, so these become null. */
     private static JsonElement toTree(@Nullable Object value) {
         if (value instanceof Json json) {
             JsonObject object = new JsonObject();

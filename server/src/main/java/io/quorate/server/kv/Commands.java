@@ -62,7 +62,7 @@ public final class Commands {
         };
     }
 
-    /** The program that a request calls; empty if it is another command. */
+    /** The program call in a request; empty if the request is another kind of command. */
     static Optional<ProgramCall> call(WriteRequest request) {
         if (request.hasExpiringPut()) {
             ExpiringPut put = request.getExpiringPut();

@@ -31,7 +31,10 @@ final class ExpiryReads {
 
     private static final long TIMEOUT_MILLIS = 1_000;
 
-    /** A time at which no key is overdue. It turns the check off. */
+    /**
+     * A time at which no key is overdue. Passing it to a query turns off the check for overdue
+     * keys.
+     */
     private static final long NO_CLOCK = 0;
 
     private record Waiter(OverdueException overdue, CompletableFuture<Boolean> settled) {}

@@ -155,7 +155,8 @@ public final class FaultyDatabase implements KvDatabase {
     }
 
     /**
-     * Holds no version, so that each part of a scan goes through this class and can hit a fault.
+     * Never pins a version, so that each page of a scan is read through this class and can hit a
+     * fault.
      */
     @Override
     public Optional<HeldVersion> hold(long version) {

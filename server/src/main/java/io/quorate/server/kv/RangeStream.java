@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A scan: streams a range of keys at one version. It reads the next part whenever the client has
- * capacity for it, and keeps only that part in memory. From the second part on, it holds the
+ * capacity for it, and keeps only that part in memory. From the second part on, it pins (holds) the
  * version, so that the store keeps it readable. After the {@link HoldDeadline}, it continues only
  * as long as the version is still in the history.
  *
@@ -156,7 +156,8 @@ final class RangeStream implements KvStream {
     }
 
     /**
-     * Retries a read that failed because the held version was released, or its state was replaced.
+     * Retries a read without the pinned version. The read has failed because the pin was released,
+     * or the store's state was replaced.
      */
     private void readWithoutHold() {
         release();
@@ -202,15 +203,16 @@ final class RangeStream implements KvStream {
         try {
             held = database.hold(at).orElse(null);
         } catch (RuntimeException e) {
-            // Continue without a hold. If the error persists, the next read reports it.
+            // Continue without pinning the version. If the error persists, the next read reports
+            // it.
             held = null;
         }
         checkHold();
     }
 
     /**
-     * Releases the version if the scan has ended or its deadline has passed; otherwise schedules
-     * the next check.
+     * Stops pinning the scanned version if the scan has ended or its deadline has passed; otherwise
+     * schedules the next check.
      */
     synchronized void checkHold() {
         long nanos = deadline.nanosLeft();
@@ -222,7 +224,10 @@ final class RangeStream implements KvStream {
         }
     }
 
-    /** Releases the held version. The remaining parts are read from the history. */
+    /**
+     * Stops pinning the version that this scan reads. The rest of the range is then read from the
+     * store's history.
+     */
     private synchronized void release() {
         if (held != null) {
             held.close();

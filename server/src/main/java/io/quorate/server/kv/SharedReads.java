@@ -24,7 +24,7 @@ final class SharedReads {
     private static final int IN_FLIGHT_MAX = 4;
     private static final int WAITING_MAX = 100_000;
 
-    /** The most replies that are sent in one burst. Each can be as large as a value. */
+    /** The most replies that are sent in one {@link Burst}. Each can be as large as a value. */
     private static final int BURST_MAX = 16;
 
     private final Supplier<CompletionStage<ReadResult>> engine;
@@ -36,7 +36,7 @@ final class SharedReads {
     private boolean requestScheduled;
 
     /**
-     * Starts without waiting reads.
+     * Creates an instance with an empty queue.
      *
      * @param engine requests a read index
      * @param readers runs the reads
@@ -61,8 +61,9 @@ final class SharedReads {
             inFlight++;
             requestScheduled = true;
         }
-        // Request the read index at the end of the caller's burst, so that the burst's other reads
-        // share it. Doing so in a new burst makes the engine handle the request on this thread.
+        // Request the read index at the end of the caller's Burst, so that the other reads of that
+        // Burst share it. Wrapping the request in a new Burst makes the engine handle it on this
+        // thread.
         if (!Burst.atEnd(() -> Burst.run(this::requestForWaiting))) {
             requestForWaiting();
         }
@@ -106,8 +107,8 @@ final class SharedReads {
     }
 
     /**
-     * Completes a group of reads, and removes each from the queue as it is answered, since the
-     * replies of the whole group may not fit into the heap.
+     * Completes the reads that share a read index. Each is removed from the queue as it is
+     * answered, so that its reply can be freed: all the replies together may not fit into the heap.
      */
     private static void end(
             Queue<Read<?>> group, ReadResult readIndex, @Nullable Throwable failure) {

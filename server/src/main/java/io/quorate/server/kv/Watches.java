@@ -79,7 +79,7 @@ public final class Watches implements NodeService, AutoCloseable {
         open.forEach(watch -> attempt(watch, watch::wake));
     }
 
-    /** A failure ends only the watch that it concerns. */
+    /** Runs a step of a watch. A failure ends only that watch. */
     private static void attempt(Watch watch, Runnable step) {
         try {
             step.run();

@@ -16,7 +16,10 @@ public interface NodeService {
         BACKGROUND,
         /** The ports for clients. */
         FRONT_ENDS,
-        /** Watches and backups, which stop before the front ends wait for running calls. */
+        /**
+         * Watches and backups. They are stopped before the front ends, which wait for running calls
+         * when they stop.
+         */
         STREAMS,
         /** The HTTP pages, which show all other parts. */
         PAGES
@@ -28,6 +31,6 @@ public interface NodeService {
 
     default void start() {}
 
-    /** Also called if {@link #start} failed or never ran. */
+    /** Stops this service. Also called if {@link #start} failed or never ran. */
     default void stop() {}
 }

@@ -8,7 +8,10 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the fatal failure of a part to the node, and then to the node's owner. */
+/**
+ * Reports the fatal failure of a component: first to the node, which stops serving clients, and
+ * then to the code that started the node.
+ */
 @Singleton
 public final class StopSignal {
     private static final Logger LOG = LoggerFactory.getLogger(StopSignal.class);
@@ -24,7 +27,8 @@ public final class StopSignal {
     /**
      * Sets the callback that runs after a failure, before {@link #stopped} completes. It also runs
      * if the failure was raised earlier. The callback runs, and {@link #stopped} completes, on a
-     * new thread: if the owner closed the node on the thread of the failed part, it would deadlock.
+     * new thread, because code that reacts by closing the node would deadlock on the thread of the
+     * failed component.
      */
     public void handle(Runnable stopServing) {
         failure.thenAcceptAsync(

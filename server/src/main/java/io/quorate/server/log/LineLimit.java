@@ -30,7 +30,7 @@ final class LineLimit {
      */
     record LeftOut(String logger, String level, String text, long count) {}
 
-    /** The lines of a logger that are counted together. */
+    /** Identifies the lines of one logger that count against the same limit. */
     private record Kind(String level, String text, String event) {}
 
     private static final class Window {

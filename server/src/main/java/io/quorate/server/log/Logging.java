@@ -88,8 +88,8 @@ public final class Logging {
     }
 
     /**
-     * Sends the lines of libraries that use {@link java.util.logging}, such as gRPC, to this log
-     * alone. Lines below {@code INFO} are dropped.
+     * Redirects the output of libraries that use {@link java.util.logging}, such as gRPC, to this
+     * log and nowhere else. Lines below {@code INFO} are dropped.
      */
     public static void bridge() {
         if (!SLF4JBridgeHandler.isInstalled()) {

@@ -1,4 +1,4 @@
-/** The log of a process. */
+/** The diagnostic logging of a process. */
 @NullMarked
 package io.quorate.server.log;
 

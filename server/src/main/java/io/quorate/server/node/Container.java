@@ -33,7 +33,7 @@ final class Container implements AutoCloseable {
         this.self = config.self();
         ThreadScheduler scheduler = new ThreadScheduler();
         services.add(scheduler);
-        // Not a bean: it must check the disk before any bean opens a file.
+        // Created outside the container: it must check the disk before any bean opens a file.
         DiskMonitor disk = new DiskMonitor(config, scheduler);
         this.context =
                 ApplicationContext.builder()

@@ -70,7 +70,8 @@ public final class NodeRejoin {
             return;
         }
         List<StatusReply> statuses = MemberStatuses.of(config);
-        // Do not retry: a node that has lost nothing can also start without joining.
+        // Try to join only once: the node may have lost no data, and can then start without
+        // joining.
         if (!isLearner(statuses) || !joinOnce(statuses)) {
             // Create the storage for the cluster's first engine. The config may name a later
             // engine, and peers would refuse a storage that was created for that one.
@@ -215,7 +216,8 @@ public final class NodeRejoin {
                     Engines.onClassPath(config::engineSettings),
                     receiver::copyTo);
         } catch (KvFailure e) {
-            // Delete the incomplete storage. Otherwise each retry would set another one aside.
+            // Delete the incomplete storage. Otherwise each retry would set it aside like the
+            // node's old files, and incomplete storages would pile up.
             storages().destroy(config.storageContext(engine));
             throw e;
         }

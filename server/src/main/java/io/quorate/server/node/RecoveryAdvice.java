@@ -111,12 +111,15 @@ public final class RecoveryAdvice {
         }
     }
 
-    /** The error and the advice. */
+    /** The message of {@code error}, followed by the recovery advice if there is any. */
     public String message(ConsensusError error) {
         return error.message() + of(error).map(text -> "; " + text).orElse("");
     }
 
-    /** The same error, with the advice in its message if it concerns files. */
+    /**
+     * Returns {@code error} with the recovery advice appended to its message, if the error concerns
+     * files.
+     */
     public ConsensusError addedTo(ConsensusError error) {
         String advice = of(error).map(text -> "; " + text).orElse("");
         if (error instanceof ConsensusError.Corrupt damage) {

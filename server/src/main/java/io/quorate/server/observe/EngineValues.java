@@ -29,7 +29,10 @@ final class EngineValues implements MeterSource {
         this.status = engine.status();
     }
 
-    /** Reads the engine again. The node's status adds its own counters and its health. */
+    /**
+     * Reads the engine's status and the transport's links again. The counters and the health are
+     * taken from {@code ofNode}.
+     */
     void refresh(StatusReply ofNode) {
         node = ofNode;
         status = engine.status();

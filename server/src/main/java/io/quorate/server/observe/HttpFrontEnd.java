@@ -180,7 +180,7 @@ final class HttpFrontEnd implements AutoCloseable {
     record Request(
             String method, String path, @Nullable String query, String host, KvCaller caller) {
 
-        /** Whether it comes from this machine. */
+        /** Whether the request comes from this machine. */
         boolean isFromLoopback() {
             return caller.address().filter(InetAddress::isLoopbackAddress).isPresent();
         }

@@ -106,7 +106,8 @@ final class OperatorCommands {
                 files -> {
                     options.append(files.trust().isEmpty() ? " --tls" : "");
                     add(options, " --tls-trust ", files.trust());
-                    // A node with trusted authorities requests a certificate from its clients.
+                    // A node that is configured with trusted CAs requests a certificate from its
+                    // clients.
                     if (files.trust().isPresent()) {
                         add(options, " --tls-certificate ", files.certificate());
                         add(options, " --tls-key ", files.key());
@@ -147,8 +148,8 @@ final class OperatorCommands {
     }
 
     /**
-     * The command that starts a node; empty if this node was started with more than a config and an
-     * ID.
+     * The command that starts a node; empty if this node was started with options other than its
+     * config and its ID.
      */
     Optional<String> start(int node) {
         return folder.map(path -> program + " up --dir " + ShellWord.of(path))

@@ -57,7 +57,7 @@ final class WatchedNode {
 
     /**
      * @param request sends a request to the member
-     * @param numbers returns the next sequence number
+     * @param numbers returns the next sequence number for a sample or event that arrives
      */
     WatchedNode(
             Function<StatusRequest, CompletableFuture<StatusReply>> request,
@@ -120,7 +120,7 @@ final class WatchedNode {
         return Optional.ofNullable(reply);
     }
 
-    /** The URL of the member's page in its last response; empty if none is known. */
+    /** The URL of the member's status page, from its last response; empty if none is known. */
     synchronized String page() {
         return page;
     }

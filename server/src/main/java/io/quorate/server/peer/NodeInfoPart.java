@@ -4,6 +4,6 @@ import io.quorate.server.peer.v1.NodeInfo;
 
 /** A bean that adds its fields to the {@link NodeInfo} that this node sends to its peers. */
 public interface NodeInfoPart {
-    /** Runs on the scheduler, so it must not block. */
+    /** Adds this part's fields to {@code info}. Runs on the scheduler, so it must not block. */
     void addTo(NodeInfo.Builder info);
 }

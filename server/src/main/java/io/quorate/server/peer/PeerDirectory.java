@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class PeerDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);
 
-    /** A peer's disk and digests count as unknown after this time without a report. */
+    /** A peer's disk state and digests count as unknown once its last report is this old. */
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final int ADDRESS_LENGTH_MAX = 300;

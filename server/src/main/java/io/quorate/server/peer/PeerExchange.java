@@ -45,7 +45,10 @@ public final class PeerExchange implements NodeService {
      */
     private static final long SHORT_PERIOD_MILLIS = 200;
 
-    /** The number of short periods after which a silent peer is polled at the normal period. */
+    /**
+     * The number of polls at the short interval after which a peer that does not answer is polled
+     * at the normal interval.
+     */
     private static final int SHORT_POLLS_MAX = 10;
 
     /** The polls over one connection to a peer. */

@@ -1,6 +1,6 @@
 /**
- * What a node knows about its peers, the one message from which it learns that, and its connections
- * to their client ports.
+ * What a node knows about its peers, the {@code NodeInfo} message from which it learns that, and
+ * its connections to their client ports.
  */
 @NullMarked
 package io.quorate.server.peer;

@@ -55,7 +55,7 @@ public final class MemberPrograms {
         return peers.features(member).equals(Optional.of(Features.NONE));
     }
 
-    /** The programs that were called, without those whose jars were removed from all nodes. */
+    /** The programs that have ever been called, except those that no node has any more. */
     List<ProgramId> inUse() {
         Set<String> present = names();
         return used.get().values().stream()
@@ -124,7 +124,8 @@ public final class MemberPrograms {
     }
 
     /**
-     * The versions that any node has, newest first, without those older than the last one called.
+     * The versions of a program that any node has, newest first. Those older than the version that
+     * was called last are left out.
      */
     private TreeSet<ProgramId> versions(String name) {
         TreeSet<ProgramId> versions = new TreeSet<>(Comparator.comparingInt(id -> -id.version()));

@@ -71,7 +71,10 @@ public final class MissingPrograms implements NodeService, StatusPart {
                                         + ", and it continues where it stopped");
     }
 
-    /** Why a program in use cannot be called. A follower checks only its own programs. */
+    /**
+     * Why a program that the cluster uses cannot be called. The leader checks that all members have
+     * the programs; a follower checks only itself.
+     */
     private Optional<String> problem() {
         if (state.used().isEmpty()) {
             return Optional.empty();

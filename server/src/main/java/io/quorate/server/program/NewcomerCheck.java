@@ -23,7 +23,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Checks that a node can apply the log before it joins: an older build would skip the calls of
- * programs. The node is no peer yet, so its features are requested at its client port.
+ * programs. The node is not a peer yet, so it is asked at its client port which features it
+ * supports.
  */
 @Singleton
 public final class NewcomerCheck {
@@ -47,9 +48,9 @@ public final class NewcomerCheck {
 
     /**
      * Checks a joining node. If programs are in use, the node must be running and answer. If no
-     * program is in use, the node may be down. If it later starts with a build that is too old, it
-     * stops by itself when it reaches the state upgrade in the log, or at its first digest
-     * comparison.
+     * program is in use, the node may be down. If such a node later starts with a build that is too
+     * old, it stops by itself when it reaches the command in the log that upgrades the state, or at
+     * its first digest comparison.
      *
      * @return completes exceptionally with {@link ProgramMissingException} if the node lacks a
      *     feature in use, or must answer and does not

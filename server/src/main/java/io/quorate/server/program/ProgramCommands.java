@@ -25,7 +25,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * Turns a client's call of a program into a command.
  *
- * <p>Invariant: a call is proposed only in a version and a form that every member can apply.
+ * <p>Invariant: a call is proposed only with a version of the program, and in a form of command,
+ * that every member can apply.
  */
 @Singleton
 public final class ProgramCommands {
@@ -76,7 +77,10 @@ public final class ProgramCommands {
         return attempt(call, scheduler.nanoTime());
     }
 
-    /** The command that wakes a program; empty unless this node leads, and all members have it. */
+    /**
+     * The command that wakes a program; empty unless this node leads, and all members have the
+     * program.
+     */
     Optional<KvCommand.Run> wakeUp(String name) {
         EngineStatus status = engine.status();
         if (!status.leading() || clocks.awaitsComparison()) {

@@ -6,7 +6,10 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.lifecycle.NodeService;
 import jakarta.inject.Singleton;
 
-/** Lets queries use a new version of a program once all members have it, as calls do. */
+/**
+ * Lets queries use a new version of a program once all members have it. The same rule applies to
+ * program calls that go through the log.
+ */
 @Singleton
 final class QueryVersions implements NodeService {
 

@@ -52,7 +52,10 @@ public final class WakeUps implements NodeService {
         task.start();
     }
 
-    /** Ignores programs whose jars were removed, since nothing can wake them. */
+    /**
+     * The earliest wake time of any program. Ignores programs whose jars were removed, since
+     * nothing can wake them.
+     */
     private long nextWakeTime() {
         long next = Keyspace.NEVER;
         for (Map.Entry<String, Long> wake : state.wakeTimes().entrySet()) {

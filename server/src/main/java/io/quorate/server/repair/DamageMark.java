@@ -43,7 +43,7 @@ final class DamageMark {
         return Files.exists(mark);
     }
 
-    /** Removes the mark, and returns the file that it named. */
+    /** Deletes the marker file, and returns the name of the damaged file that it held. */
     Optional<String> take() throws IOException {
         if (!isSet()) {
             return Optional.empty();

@@ -21,7 +21,7 @@ final class DamagedStore {
         this.aside = dataDirectory.resolve(NodeConfig.STORE_FOLDER + "-damaged");
     }
 
-    /** Moves the store away in one step. */
+    /** Moves the store's folder aside atomically, to make way for a new store. */
     void setAside() {
         try {
             if (Files.isSymbolicLink(store)) {

@@ -108,8 +108,9 @@ public final class NodeRepair {
     }
 
     /**
-     * Repairs the log and the snapshot, and then runs {@link Rebuild#prepare}. This order ensures
-     * that the fetched state is not older than a snapshot that the repair fetched.
+     * Repairs the log and the snapshot, and then runs {@link Rebuild#prepare}, which fetches
+     * another member's state. In this order, that state is not older than any snapshot that the
+     * repair has fetched.
      */
     public long rebuild() {
         try {

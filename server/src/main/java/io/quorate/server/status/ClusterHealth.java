@@ -32,7 +32,10 @@ final class ClusterHealth {
 
     private ClusterHealth() {}
 
-    /** The silence after which a member counts as down, for the heartbeats of an engine. */
+    /**
+     * How long a member may be silent before it counts as down, given the heartbeat interval in the
+     * engine's settings.
+     */
     static Duration downAfter(Settings engine) {
         Duration least = Duration.ofMillis(DOWN_AFTER_MILLIS_MIN);
         if (!engine.keys().contains(HEARTBEAT)) {

@@ -25,7 +25,9 @@ public final class Footprint implements StatusPart {
 
     private static final String RESIDENT = "VmRSS:";
 
-    /** The usual time between two counts of keys, for which the store reads all its files. */
+    /**
+     * The usual time between two counts of the keys. Each count makes the store read all its files.
+     */
     private static final long COUNTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**

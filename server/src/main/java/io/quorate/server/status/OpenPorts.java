@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.LongAdder;
 @Singleton
 public final class OpenPorts implements StatusPart {
 
-    /** The address is kept, since a closed front end may no longer know it. */
+    /**
+     * A front end with its call counter. Its address is kept here, since a closed front end may no
+     * longer know it.
+     */
     private record ClientPort(KvFrontEnd frontEnd, String address, LongAdder calls) {}
 
     private final NodeConfig config;

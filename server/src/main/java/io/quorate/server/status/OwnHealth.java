@@ -13,7 +13,7 @@ import jakarta.inject.Singleton;
 public final class OwnHealth implements NodeInfoPart {
     private volatile boolean needsPerson;
 
-    /** Records what a status of this node reports. */
+    /** Records whether this node's status shows a problem that needs a person. */
     public void record(StatusReply status) {
         needsPerson =
                 status.getConcernsCount() > 0

@@ -10,7 +10,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.function.Supplier;
 
-/** Reports a change of engine that stays at one step. */
+/** Reports an engine change that is stuck at one of its steps. */
 @Singleton
 @Replicated
 final class StalledEngineChange implements NodeService, StatusPart {

@@ -3,12 +3,15 @@ package io.quorate.server.status;
 import io.quorate.kv.v1.StatusReply;
 
 /**
- * A bean that adds its fields to the node's status. Parts run in the order of their {@code @Order}:
- * the engine's first, and those that override its health last.
+ * A bean that adds its fields to the node's status. These beans run in the order of their {@code
+ * @Order}: first the one for the engine, and last those that override the engine's health.
  */
 public interface StatusPart {
 
-    /** Any thread may call it. It must not block. */
+    /**
+     * Adds this part's fields to {@code status}. Any thread may call this method. It must not
+     * block.
+     */
     void addTo(StatusReply.Builder status);
 
     /**

@@ -4,7 +4,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The threads that run queries of the store. Watches have their own, so they delay no query. */
+/**
+ * The threads that run queries of the store. Watches read on separate threads, so they delay no
+ * query.
+ */
 public final class Readers implements AutoCloseable {
     private static final int WATCH_THREADS = 2;
 

@@ -83,7 +83,7 @@ public final class RecurringTask {
     private synchronized void finish(@Nullable Long delayMillis, @Nullable Throwable failure) {
         running = false;
         if (delayMillis == null) {
-            // Usually a change of leader, during which proposals are refused.
+            // The usual cause is a change of leader, during which proposals are refused.
             LOG.debug("a background task failed, and is retried", failure);
             runWithin(retryMillis);
         } else {

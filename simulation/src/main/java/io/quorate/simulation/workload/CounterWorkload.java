@@ -3,7 +3,7 @@ package io.quorate.simulation.workload;
 import io.quorate.cli.demo.Load;
 import io.quorate.cli.demo.Workload;
 
-/** Increments, and reads of the counters. */
+/** A workload that increments counters in transactions, and reads them. */
 public final class CounterWorkload implements Workload {
 
     @Override

@@ -25,7 +25,7 @@ record PaxosView(long promised, long led, List<Accepted> slots) {
                 List.copyOf(slots));
     }
 
-    /** Whether the node has this value in the slot. */
+    /** Whether the node's value in {@code slot} has this digest. */
     boolean holds(long slot, long digest) {
         return slots.stream().anyMatch(one -> one.slot() == slot && one.digest() == digest);
     }

@@ -233,8 +233,8 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
     }
 
     /**
-     * Ignores the field {@code witness}, which only serves checks, and the fields that hold times.
-     * Those are recognized by their names.
+     * Ignores the field {@code witness}, which only serves checks, and the fields that hold times,
+     * which are recognized by their names.
      */
     @Override
     public boolean isIgnored(String fieldName) {

@@ -30,7 +30,7 @@ final class SlotHistory {
         this.slot = slot;
     }
 
-    /** A node writes a value to its log. */
+    /** Records that {@code node} has written {@code item} to its log. */
     void written(Item item, NodeId node) {
         Proposal proposal = proposal(item);
         long digest = item.value().digest();
@@ -50,7 +50,10 @@ final class SlotHistory {
         proposal.writers().add(node);
     }
 
-    /** A record of a node has become durable. */
+    /**
+     * Records that {@code item} has become durable on {@code node}, and checks that the slot is not
+     * chosen with two values.
+     */
     void durable(Item item, NodeId node, Configuration governing) {
         Proposal proposal = proposal(item);
         proposal.synced().add(node);
@@ -67,7 +70,7 @@ final class SlotHistory {
                 item.ballot());
     }
 
-    /** A node counts a value as chosen. */
+    /** Records that a node counts a value as chosen. */
     void chosen(Slot at, LongFunction<Configuration> configurations) {
         if (chosen == null) {
             chosen = at.digest;

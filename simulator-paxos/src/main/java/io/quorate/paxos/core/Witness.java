@@ -31,7 +31,10 @@ final class Witness {
         items.forEach(item -> waiting.addLast(new Written(lsn, item)));
     }
 
-    /** Records a message that is sent at once, or as soon as all earlier records are durable. */
+    /**
+     * Records that the core sends {@code message}: immediately if {@code atOnce}, and otherwise as
+     * soon as all earlier log records are durable.
+     */
     void sent(PaxosMessage message, boolean atOnce) {
         long ballot = Ballot.NONE;
         if (message instanceof Promise promise) {
@@ -61,7 +64,8 @@ final class Witness {
     }
 
     /**
-     * The highest ballot whose promise this node has actually sent, so that others may rely on it.
+     * The highest ballot that this node has promised in a message that has actually left it, and on
+     * which other nodes may therefore rely.
      */
     long bound() {
         return bound;

@@ -132,8 +132,8 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
     }
 
     /**
-     * Checks the leader's match indexes. The last node is exempt: a flipped bit may make it drop
-     * the end of its log as a torn write.
+     * Checks the leader's match indexes. The node with the highest ID is exempt: the simulator
+     * flips bits on its disk, which may make it drop the end of its log as a torn write.
      */
     private static void checkMatches(RaftNode core, ClusterView<RaftMessage> cluster) {
         if (!(core.role() instanceof Leader leader)) {

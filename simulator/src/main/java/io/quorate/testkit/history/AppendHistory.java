@@ -21,7 +21,7 @@ public final class AppendHistory {
 
     /** One step of a transaction. */
     public sealed interface Step {
-        /** The list that it uses. */
+        /** The number of the list that this step reads or appends to. */
         int list();
     }
 

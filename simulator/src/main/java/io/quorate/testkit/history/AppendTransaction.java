@@ -27,7 +27,7 @@ final class AppendTransaction {
     Fate fate = Fate.UNKNOWN;
     List<Step> steps = List.of();
 
-    /** {@link #OPEN} until the transaction ends. */
+    /** When the transaction ended; {@link #OPEN} until then. */
     long ended = OPEN;
 
     AppendTransaction(int number, long began) {
@@ -36,8 +36,8 @@ final class AppendTransaction {
     }
 
     /**
-     * Adds to {@code seen} the values of other transactions that this one read, which proves that
-     * they were appended.
+     * Adds to {@code seen} the values that this transaction read and did not append itself. Reading
+     * them proves that other transactions appended them.
      */
     void addSeenOfOthers(Set<Long> seen) {
         Set<Long> own = new HashSet<>();
@@ -55,7 +55,10 @@ final class AppendTransaction {
         }
     }
 
-    /** Whether it committed: its client received that outcome, or others saw its appends. */
+    /**
+     * Whether this transaction committed: its client received that outcome, or other transactions
+     * saw its appends.
+     */
     boolean tookEffect(Set<Long> seen) {
         if (fate != Fate.UNKNOWN) {
             return fate == Fate.COMMITTED;
@@ -83,7 +86,7 @@ final class AppendTransaction {
         return appends;
     }
 
-    /** The last value that it appended to a list; absent if it did not. */
+    /** The last value that this transaction appended to a list; absent if it appended none. */
     Optional<Long> lastAppendTo(int list) {
         Optional<Long> last = Optional.empty();
         for (Append append : appends()) {

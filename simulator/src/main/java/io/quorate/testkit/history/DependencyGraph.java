@@ -20,13 +20,13 @@ import java.util.stream.Collectors;
 final class DependencyGraph {
 
     private enum Kind {
-        /** Both appended to a list, in this order. */
+        /** Both transactions appended to the same list, the edge's source before its target. */
         WRITE_WRITE,
-        /** The second one saw an append of the first one. */
+        /** The edge's target transaction saw an append of its source. */
         WRITE_READ,
-        /** The first one did not see an append of the second one. */
+        /** The edge's source transaction did not see an append of its target. */
         READ_WRITE,
-        /** The first one had ended before the second one began. */
+        /** The edge's source transaction ended before its target began. */
         TIME
     }
 

@@ -8,7 +8,7 @@ final class RegisterOperation {
     final long began;
     long value;
 
-    /** {@link Long#MAX_VALUE} until it ends. */
+    /** When the operation ended; {@link Long#MAX_VALUE} until then. */
     long ended = Long.MAX_VALUE;
 
     /** The operation took no effect. */

@@ -88,12 +88,12 @@ public final class Finish {
         return sorted.get((int) Math.min(sorted.size() - 1, quantile * sorted.size())) / 1e6;
     }
 
-    /** Bytes that all nodes sent for each command or read that was done. */
+    /** The number of bytes that all nodes sent, per completed command or read. */
     public double bytesPerCommand() {
         return latencies.isEmpty() ? Double.NaN : bytes / (double) latencies.size();
     }
 
-    /** Messages that all nodes sent for each command or read that was done. */
+    /** The number of messages that all nodes sent, per completed command or read. */
     public double messagesPerCommand() {
         return latencies.isEmpty() ? Double.NaN : messages / (double) latencies.size();
     }

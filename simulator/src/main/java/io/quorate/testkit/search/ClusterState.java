@@ -56,8 +56,9 @@ final class ClusterState {
     }
 
     /**
-     * The state after a step of a node: without the delivered message {@code taken}, unless that is
-     * negative, and with the messages {@code sent}.
+     * The cluster state after a step of {@code node}. The step removes the delivered message {@code
+     * taken} from the messages in flight, unless it is negative, and adds the messages {@code
+     * sent}.
      */
     static int[] after(
             int[] state, int nodes, int node, int next, int facts, int taken, int[] sent) {

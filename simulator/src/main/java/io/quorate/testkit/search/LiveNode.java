@@ -168,8 +168,8 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
     }
 
     /**
-     * Returns the snapshots of the core's state (views) that were taken for the rules since the
-     * last call, including the current one.
+     * Returns the views of the core's state that were captured since the last call, including the
+     * current one. The search checks its rules on these views.
      */
     List<V> takeViews() {
         List<V> taken = List.copyOf(views);

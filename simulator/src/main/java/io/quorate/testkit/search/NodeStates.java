@@ -40,7 +40,7 @@ final class NodeStates<M, V> {
         return states.size();
     }
 
-    /** How often a core took a step. */
+    /** The number of steps that the cores have taken. */
     long coreSteps() {
         return coreSteps;
     }

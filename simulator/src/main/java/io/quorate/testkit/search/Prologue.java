@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * A fixed schedule that leads to the state where a search begins. Its steps do not count against
- * the bounds.
+ * the search's bounds.
  */
 public final class Prologue {
 

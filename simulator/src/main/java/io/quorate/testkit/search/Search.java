@@ -39,8 +39,8 @@ public final class Search<M, V> {
     private final Paths paths = new Paths();
 
     /**
-     * The states of the newest level. Their numbers in {@link #paths} begin at {@link
-     * #frontierStart}.
+     * The states at the deepest level that the search has reached. Their numbers in {@link #paths}
+     * begin at {@link #frontierStart}.
      */
     private List<int[]> frontier = new ArrayList<>();
 
@@ -69,7 +69,7 @@ public final class Search<M, V> {
         return new Search<>(protocol, bounds, Prologue.NONE);
     }
 
-    /** A search that begins where a prologue ends. */
+    /** A search that begins in the state that the fixed steps of {@code prologue} lead to. */
     public static <M, V> Search<M, V> of(
             SearchedProtocol<M, V> protocol, SearchBounds bounds, Prologue prologue) {
         return new Search<>(protocol, bounds, prologue);
@@ -116,14 +116,15 @@ public final class Search<M, V> {
     }
 
     /**
-     * Called after {@link #run}. Runs the schedules of some states again, on the same cores from
-     * beginning to end, and checks a rule of the simulator.
+     * Runs the schedules that lead to some of the visited states again, each from its first step on
+     * live cores, and checks a {@link ClusterInvariant} after each step. Call it after {@link
+     * #run}.
      *
-     * @param every runs the schedule of one in this number of states
+     * @param every replays the schedule of one state in this many
      * @param cores creates the cores, which have to behave like those of the protocol
-     * @param rules creates an instance of the rule for each schedule
+     * @param rules creates an instance of the invariant for each schedule
      * @return the number of schedules
-     * @throws RuntimeException or an {@link AssertionError} if the rule is broken
+     * @throws RuntimeException or an {@link AssertionError} if the invariant is broken
      */
     public int replay(
             int every, CoreFactory<M> cores, Supplier<? extends ClusterInvariant<M>> rules) {
@@ -326,8 +327,8 @@ public final class Search<M, V> {
     }
 
     /**
-     * The state after a step; the same object if the step does nothing. A message without effect
-     * stays in flight, since it can just as well arrive later.
+     * The state after a step; the same object if the step does nothing. If delivering a message has
+     * no effect, the message stays in flight, since it could just as well arrive later.
      */
     private int[] after(int[] state, Step step) {
         NodeState<V> at = nodes.get(state[step.node()]);

@@ -18,8 +18,9 @@ import java.util.Map;
 final class SearchedCluster<M, V> {
 
     /**
-     * The view of a node after recovery from a disk. Each distinct node and disk has its own
-     * number.
+     * The state of a node after it has recovered from a disk.
+     *
+     * @param number identifies the combination of the node and the disk's contents
      */
     record Recovered<V>(int number, V view) {}
 

@@ -112,8 +112,8 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Stops a node cleanly and damages its files. The redundant copies are spared, so the damage is
-     * repairable.
+     * Stops a node cleanly and damages its files. The redundant copies that a repair needs are
+     * spared, so the damage is repairable.
      */
     private void stopAndHarm(SimNode node, boolean losesData) {
         SimProcess process = Objects.requireNonNull(node.process());
@@ -159,8 +159,8 @@ final class DiskDamage implements RepairExtension {
 
     /**
      * Crashes a node and deletes some of its files, which the node always notices. The node with
-     * the highest ID also gets a flipped bit. No other does, since a flip at the end of the log
-     * looks like a torn write and goes unnoticed.
+     * the highest ID also gets a flipped bit. No other node gets one, since a flip at the end of
+     * the log looks like a torn write and goes unnoticed.
      */
     private void crashAndHarm(SimNode node) {
         SimProcess process = node.process();
@@ -204,9 +204,10 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Damages all nodes after they have converged. One node keeps its log and its state.
+     * Damages the disks of all nodes after they have converged. One node keeps its log and its
+     * state.
      *
-     * @return false if this world has no such damage
+     * @return false if this simulation does not damage disks
      */
     @Override
     public boolean damageAll() {
@@ -256,7 +257,10 @@ final class DiskDamage implements RepairExtension {
         return repairOf(process.id()).awaitedPosition();
     }
 
-    /** In worlds with crashes, the process may die at any write of the repair. */
+    /**
+     * Begins the repair. If this simulation injects crashes, the process may die at any write of
+     * the repair.
+     */
     @Override
     public void repair(SimProcess process, ConsensusError.Corrupt damage) {
         if (world.swarm.has(Fault.CRASH) && random.chance(0.4)) {
@@ -332,8 +336,9 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Whether a peer can supply the awaited position. The peer must hold the logs of the same
-     * engine generations as the node, and must lead or have applied the position.
+     * Whether a peer can supply the position that the repair of {@code node} waits for. The peer
+     * must hold the logs of the same engine generations as the node, and must lead or have applied
+     * the position.
      */
     private boolean canPeerServe(SimNode node, long awaited) {
         for (SimNode peer : cluster.nodes()) {

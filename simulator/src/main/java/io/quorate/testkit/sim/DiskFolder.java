@@ -12,7 +12,7 @@ import java.util.List;
 record DiskFolder(Disk disk) implements Disk {
     private static final String MARK = "@";
 
-    /** Whether a file of the disk is in the folder. */
+    /** Whether the file with this name on the underlying disk belongs to the folder. */
     static boolean contains(String name) {
         return name.startsWith(MARK);
     }

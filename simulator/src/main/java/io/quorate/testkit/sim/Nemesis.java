@@ -134,7 +134,10 @@ final class Nemesis {
                 () -> node.disk().failAtRandom(DiskFaults.NONE));
     }
 
-    /** Bits flip on one node at most, so a majority keeps a good copy of all data. */
+    /**
+     * Flips a bit on the last node's disk while that node is down. No other node is ever hit, so a
+     * majority keeps a good copy of all data.
+     */
     private void flipBit(SimNode node, SimRandom random) {
         SimNode victim = cluster.node(cluster.size() - 1);
         if (cluster.size() > 2 && !victim.isUp()) {

@@ -99,8 +99,9 @@ final class Oracle {
     }
 
     /**
-     * A node's state machine applied a command, in a world whose cores are not observed: the first
-     * node to apply a position writes the canonical history.
+     * Records that a node's state machine applied a command, in a simulated run that does not
+     * observe the cores' decisions: the first node to apply a position writes the canonical
+     * history.
      */
     void appliedFirst(int node, long position, Bytes command) {
         if (position > size) {
@@ -110,8 +111,8 @@ final class Oracle {
     }
 
     /**
-     * A node's state has reached {@code position}, in a world whose cores are not observed.
-     * Positions that no node has applied count as internal entries.
+     * Records that a node's state has reached {@code position}, in a simulated run that does not
+     * observe the cores' decisions. Positions that no node has applied count as internal entries.
      */
     void reached(int node, long position) {
         while (size < position) {

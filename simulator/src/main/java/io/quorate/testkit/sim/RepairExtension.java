@@ -27,7 +27,10 @@ interface RepairExtension {
     /** Called repeatedly while the world waits for the nodes to agree. */
     default void whileConverging() {}
 
-    /** Damages all nodes once they agree, and returns false if this world has no such phase. */
+    /**
+     * Damages the disks of the nodes, after they have converged. Returns false if this simulated
+     * world has no such damage.
+     */
     default boolean damageAll() {
         return false;
     }
@@ -61,7 +64,7 @@ interface RepairExtension {
 
     default void onEngineStarted(SimProcess process, ConsensusEngine engine) {}
 
-    /** Called first in a clean stop. */
+    /** Called at the start of a clean stop of the process, as opposed to a crash. */
     default void onStopping(SimProcess process) {}
 
     /** Runs the repair instead of an engine. Only called if this {@link #covers} the node. */

@@ -205,8 +205,8 @@ public final class SimDisk implements Disk {
         for (SimFile file : durableNames.values()) {
             file.crash(mode, random, stats);
         }
-        // The remaining files were created after the last sync of the directory. Crashing a file
-        // twice does no harm.
+        // Also crash the files that were created after the last sync of the directory. Crashing a
+        // file twice does no harm.
         for (NameChange change : nameChanges) {
             if (change.created != null) {
                 change.created.crash(mode, random, stats);

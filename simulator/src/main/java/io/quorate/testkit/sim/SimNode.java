@@ -184,8 +184,8 @@ final class SimNode implements SimNetwork.Receiver {
     }
 
     /**
-     * The engine has reported that its data was lost. That breaks a rule unless the disk was
-     * replaced.
+     * Called when the engine reports that its data was lost. Fails the simulation unless the disk
+     * was in fact replaced.
      */
     void onDataLossDetected(String why) {
         if (!diskReplaced) {
@@ -227,7 +227,10 @@ final class SimNode implements SimNetwork.Receiver {
         cluster.died(this, ended);
     }
 
-    /** The engine has reported a corrupt disk. That breaks a rule unless the disk was damaged. */
+    /**
+     * Called when the engine reports a corrupt disk. Fails the simulation unless the disk was in
+     * fact damaged.
+     */
     void onCorruptionDetected(String why) {
         if (!diskDamaged) {
             world.fail("node " + id + " finds its disk corrupt, and it is not: " + why);

@@ -110,7 +110,7 @@ public record SimOptions(
         return with(copy -> copy.segmentBytes = other);
     }
 
-    /** The same options with an operator. */
+    /** The same options with a simulated operator, who changes members and transfers leadership. */
     public SimOptions withOperator() {
         return with(copy -> copy.operated = true);
     }

@@ -209,8 +209,8 @@ final class SimProcess {
     }
 
     /**
-     * Schedules a crash just before the n-th effect from now, counting only disk calls if {@code
-     * onDisk}. 0 cancels the crash.
+     * Schedules a crash just before the {@code number}-th call of {@link #effect} from now,
+     * counting only disk calls if {@code onDisk}. A {@code number} of 0 cancels the crash.
      */
     void dieAtEffect(int number, boolean onDisk) {
         effectsLeft = number;
@@ -295,7 +295,7 @@ final class SimProcess {
             case SNAPSHOT_TAKEN -> world.stats.count(Metric.SNAPSHOTS_TAKEN);
             case SNAPSHOT_INSTALLED -> world.stats.count(Metric.SNAPSHOTS_INSTALLED);
             default -> {
-                // Not counted.
+                // Other kinds of event are not counted.
             }
         }
     }
@@ -309,7 +309,10 @@ final class SimProcess {
         }
     }
 
-    /** The engine has stopped with an error. That breaks a rule unless a disk fault explains it. */
+    /**
+     * Called when the engine has stopped with an error. Fails the simulation unless a disk fault
+     * explains the error.
+     */
     void ended(ConsensusError error) {
         if (dead) {
             return;

@@ -6,8 +6,9 @@ import java.util.Optional;
 
 /**
  * An application whose nodes also run code beside the engine: timers, messages of their own, and
- * proposals. That code crashes, pauses and loses messages with its node. Pass it to {@link
- * Simulation#running}; {@link #newMachine} then creates only the reference machine.
+ * proposals. That code crashes, pauses and loses messages with its node. Pass the application to
+ * {@link Simulation#running}; {@link #newMachine} then creates only the reference state machine,
+ * with which the replicas are compared.
  */
 public interface SimServer extends SimApplication {
 
@@ -27,7 +28,10 @@ public interface SimServer extends SimApplication {
      */
     interface Instance {
 
-        /** An empty state machine in memory. The simulator restores the node's durable state. */
+        /**
+         * Returns an empty in-memory state machine, into which the simulator restores the node's
+         * durable state.
+         */
         StateMachine machine();
 
         /** Called once the engine and the transport have started. */

@@ -32,7 +32,10 @@ public final class SimStats {
         return realNanos;
     }
 
-    /** The processor time that it took, or the real time if the JVM cannot measure it. */
+    /**
+     * The processor time that it took to run these worlds, or the real time if the JVM cannot
+     * measure processor time.
+     */
     public long cpuNanos() {
         return cpuNanos;
     }

@@ -52,7 +52,8 @@ final class Trace {
     }
 
     /**
-     * Whether {@link #log} keeps its text. Callers check this before they build an expensive one.
+     * Whether {@link #log} keeps its text. Callers check this before they build an expensive
+     * string.
      */
     boolean isEnabled() {
         return linesMax > 0;

@@ -14,7 +14,7 @@ final class World {
     final Trace trace;
     final SimStats stats = new SimStats();
 
-    /** Null unless the nodes run an application. */
+    /** Checks the replicas of a {@link SimApplication}; null if the nodes run none. */
     final @Nullable ApplicationCheck application;
 
     private @Nullable String failure;

@@ -21,7 +21,9 @@ final class Executions {
     static final int PROPOSED = 0;
 
     /**
-     * @param state the state after the command; null within a batch
+     * One execution of a command by a state machine.
+     *
+     * @param state the state after the command; null unless the command was the last of its batch
      */
     record Execution(long position, Bytes result, @Nullable StateFields state) {}
 

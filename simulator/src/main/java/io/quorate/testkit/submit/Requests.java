@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of one world's clients, and the rules for their outcomes. */
+/** The requests of the clients in one simulation run, and the checks of their outcomes. */
 final class Requests {
 
     private static final double KEYED_SHARE = 0.3;

@@ -98,7 +98,9 @@ record StateFields(SortedMap<String, String> byName) {
     }
 
     /**
-     * @param path the objects that contain this one, to end cycles
+     * Describes a value as text.
+     *
+     * @param path the objects that contain {@code value}, to detect cycles
      */
     private static String text(@Nullable Object value, Set<Object> path) {
         if (value == null) {

@@ -53,8 +53,8 @@ public final class StateMachineCheck<S extends StateMachine> {
     }
 
     /**
-     * A check of any state machine, as {@link #of}. A state on disk needs a new folder for each
-     * machine, and {@link #comparing}.
+     * Like {@link #of}, but for any state machine, with commands as bytes. If the state is on disk,
+     * give each machine a new folder, and name the state with {@link #comparing}.
      */
     public static <S extends StateMachine> StateMachineCheck<S> ofBytes(
             Supplier<S> machines, Function<Random, Bytes> commands) {
@@ -123,7 +123,10 @@ public final class StateMachineCheck<S extends StateMachine> {
         return engines;
     }
 
-    /** The application of one world, to run it in a {@link Simulation} of one's own. */
+    /**
+     * The state machine and its clients for one seed, to run in a {@link Simulation} that the
+     * caller sets up.
+     */
     public SubmitWorld world(long seed) {
         return new SubmitWorld(subject, seed);
     }

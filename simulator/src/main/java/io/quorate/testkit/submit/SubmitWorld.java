@@ -55,8 +55,8 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
         this.subject = subject;
         this.clocks =
                 Clocks.values()[new SimRandom(seed).split("clocks").below(Clocks.values().length)];
-        // Idempotency keys expire when the clocks jump, so a repeated request would correctly be
-        // applied again.
+        // Use no idempotency keys if all clocks jump: the keys would expire, so a repeated request
+        // would correctly be applied again.
         this.requests = new Requests(subject, executions, clocks != Clocks.ALL_JUMP);
     }
 

@@ -15,8 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process with real sessions, and a client that submits and reads there. After the faults have
- * stopped, the client continues until one command has succeeded.
+ * One simulated process that runs the real {@link ReplicaSessions}, with a client that submits and
+ * reads through them. After the faults have stopped, the client continues until one command has
+ * succeeded.
  */
 final class SubmittingProcess implements SimServer.Instance {
 
@@ -114,9 +115,9 @@ final class SubmittingProcess implements SimServer.Instance {
     }
 
     /**
-     * Whether no submit can succeed, because a node is down for good and none has succeeded yet. In
-     * a group that has already applied proposed commands, the first submit needs every member to be
-     * up.
+     * Whether no submit can succeed, because a node is down for good and no submit has succeeded
+     * yet. In a group that has already applied proposed commands, the first submit needs every
+     * member to be up.
      */
     private boolean isExcused() {
         return host.isAnyNodeLost() && requests.acknowledged() == 0;
@@ -129,7 +130,10 @@ final class SubmittingProcess implements SimServer.Instance {
                 : Optional.ofNullable(engine).map(running -> running.status().membership());
     }
 
-    /** What this process has yet to achieve, if it runs and is one of the members. */
+    /**
+     * Describes what this process must still achieve after the faults have stopped; empty if it is
+     * done, is dead, or is not a member.
+     */
     Optional<String> pendingGoal(Membership members) {
         boolean isDone = (isSatisfied || isExcused()) && pending == 0;
         return host.isDead() || isDone || !members.contains(host.id())

@@ -72,8 +72,8 @@ public abstract class KvSessionTck extends KvClientFixture {
     }
 
     /**
-     * If writes that cannot be sent kept their sequence numbers, many of them would block the
-     * session for ever.
+     * A write that cannot be sent must give up its sequence number. Otherwise many such writes
+     * would block the session for ever.
      */
     @Test
     void writeThatCannotBeSentTakesNoPlace() throws Exception {

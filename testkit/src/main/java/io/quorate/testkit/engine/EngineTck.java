@@ -395,8 +395,8 @@ public abstract class EngineTck {
                 cluster.await("another leader", () -> leader.status().epoch() > epoch);
             }
             for (EngineCluster.Node node : cluster.nodes()) {
-                // Wait until the node knows a leader: a candidate might win before handOver is
-                // called.
+                // Wait until the node knows a leader. Otherwise it might be a candidate, and win
+                // its election between this check and the call of handOver.
                 if (!cluster.awaitStatus(List.of(node), now -> now.leader().isPresent())
                         .leading()) {
                     assertThat(node.engine().handOver().toCompletableFuture().join()).isFalse();

@@ -124,8 +124,8 @@ public final class ProgramWorkload implements SimApplication {
         }
         if (outcome instanceof KvOutcome.Rejected rejected
                 && rejected.error() instanceof KvError.BadSequence) {
-            // The rejection is valid: a later call overtook this one, and acknowledged its sequence
-            // number.
+            // The rejection is valid: a later call of the session was applied first, and
+            // acknowledged this call's sequence number.
             return Optional.empty();
         }
         return decided.session()

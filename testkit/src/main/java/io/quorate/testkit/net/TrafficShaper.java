@@ -6,7 +6,7 @@ final class TrafficShaper {
     private boolean cut;
     private long delayNanos;
 
-    /** 0 for no limit. */
+    /** The speed limit; 0 for none. */
     private long bytesPerSecond;
 
     private long passed;

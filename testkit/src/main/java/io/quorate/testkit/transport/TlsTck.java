@@ -286,7 +286,8 @@ public abstract class TlsTck {
     }
 
     /**
-     * Asserts that there is a problem; with the optional checks, that it has all of {@code parts}.
+     * Asserts that there is a problem. If {@link #runsOptionalChecks} is true, its text must also
+     * contain all of {@code parts}.
      */
     private void assertProblem(String problem, String... parts) {
         assertThat(problem).isNotEmpty();

@@ -72,7 +72,10 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
                 "3");
     }
 
-    /** Whether the link reports a problem; with the optional checks, one that names both values. */
+    /**
+     * Whether the link reports a problem. If {@code runsOptionalChecks()} is true, the problem's
+     * text must also name both values.
+     */
     private boolean isRefused(PeerLink link, String expected, String found) {
         return link.problem()
                 .filter(

@@ -71,7 +71,7 @@ public final class TransportRig implements AutoCloseable {
 
     /** Collects the envelopes that arrive. */
     public static final class Arrivals implements EnvelopeListener {
-        /** In the order of arrival. */
+        /** The envelopes that have arrived, in the order of arrival. */
         public final List<Envelope> all = new CopyOnWriteArrayList<>();
 
         @Override

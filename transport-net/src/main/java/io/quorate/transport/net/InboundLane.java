@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes the deliveries of one caller and channel. Only the newest connection delivers;
- * envelopes that still arrive on an older one are dropped.
+ * Serializes the delivery of the envelopes that one remote node sends on one channel. Only the
+ * newest connection delivers; envelopes that still arrive on an older one are dropped.
  */
 public final class InboundLane {
 

@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
  */
 public record LocalNode(Handshake handshake, NetSettings settings, TransportLimits limits) {
 
-    /** This node's greeting to {@code to}; if that is empty, its response to a caller. */
+    /**
+     * The greeting that this node sends when it calls {@code to}; if {@code to} is empty, the
+     * greeting with which it answers a caller.
+     */
     public Greeting greeting(Optional<NodeId> to) {
         return new Greeting(handshake, to, keepaliveMillis());
     }

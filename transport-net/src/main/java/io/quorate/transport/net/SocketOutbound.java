@@ -106,7 +106,7 @@ final class SocketOutbound implements Outbound {
         return isClosed;
     }
 
-    /** Prepares the next attempt; null after {@link #close}. */
+    /** Creates the socket for the next connection attempt; null after {@link #close}. */
     private synchronized @Nullable OutboundSocket next() {
         skipsBackoff = false;
         current = isClosed ? null : new OutboundSocket(link, channel, parts, queue);

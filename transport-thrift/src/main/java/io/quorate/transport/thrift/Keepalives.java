@@ -26,7 +26,7 @@ final class Keepalives {
     private final long writeTimeoutNanos;
 
     Keepalives(TransportThreads threads, long writeTimeoutNanos) {
-        // The queue holds at most one task for each connection.
+        // The queue needs no bound, since it holds at most one task for each connection.
         this.pool =
                 threads.pool("keepalive", THREADS_MAX, THREADS_MAX, new LinkedBlockingQueue<>());
         this.writeTimeoutNanos = writeTimeoutNanos;

@@ -21,11 +21,12 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS. Connections that are opened after a change of the files use the new ones.
+ * Mutual TLS. When the key or certificate files change, connections opened afterwards use the new
+ * ones.
  *
- * <p>The caller checks that the peer's certificate names the host that it dialed, unless {@code
- * tls_host_name} is off. In the Quorate handshake that follows, each side checks that the other's
- * certificate was issued for the node that it claims to be.
+ * <p>The calling node checks that the peer's certificate names the host that it dialed, unless
+ * {@code tls_host_name} is off. In the Quorate handshake that follows, each side checks that the
+ * other's certificate was issued for the node that it claims to be.
  */
 final class Tls {
 
@@ -37,12 +38,12 @@ final class Tls {
     private final TlsReload reload;
 
     /**
-     * Loads the files.
+     * Loads the key and certificate files.
      *
      * @param self the identity that the certificate must name
      * @param checksHostName whether a peer's certificate must name its host
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if they cannot
-     *     be used; the message names the file
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the files
+     *     cannot be used; the message names the file
      */
     Tls(TlsFiles files, CertificateIdentity self, boolean checksHostName) {
         this.checksHostName = checksHostName;

@@ -34,8 +34,8 @@ record LockCommand(Verb verb, String lock, String owner) {
     }
 
     /**
-     * Decodes a command; empty if it is not valid, since a newer version of this program may have
-     * written it.
+     * Decodes a command. Returns empty instead of throwing if it is not valid, since a newer
+     * version of this program may have written it.
      */
     static Optional<LockCommand> decoded(Bytes bytes) {
         Matcher text = TEXT.matcher(bytes.toUtf8());

@@ -79,8 +79,8 @@ public final class JsonGateway implements Http1Service {
     }
 
     /**
-     * Whether a browser sent the request for a web page. Browsers send {@code Origin} with each
-     * POST, but {@code Sec-Fetch-Site} only to secure URLs.
+     * Whether a browser sent the request on behalf of a web page. Browsers send {@code Origin} with
+     * each POST, but {@code Sec-Fetch-Site} only to secure URLs.
      */
     private static boolean isFromWebPage(HttpRequest request) {
         return request.headers().contains(HttpHeaderNames.ORIGIN)

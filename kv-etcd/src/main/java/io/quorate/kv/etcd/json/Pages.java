@@ -13,7 +13,7 @@ import java.util.Optional;
 /** The HTTP endpoints that need no authentication: the version and the health checks. */
 final class Pages {
 
-    /** The version with its patch level set to 0. */
+    /** The reported etcd version, with its patch level set to 0. */
     private static final String CLUSTER_VERSION = EtcdServices.VERSION.replaceFirst("\\d+$", "0");
 
     private final KvNode node;

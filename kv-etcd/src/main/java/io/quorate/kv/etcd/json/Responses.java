@@ -59,7 +59,10 @@ final class Responses {
         return json(status(error), body.toString());
     }
 
-    /** The last line of a stream that fails, with the fields of older and of newer clients. */
+    /**
+     * The last line of a stream that fails. It has both the error fields that older clients read
+     * and those that newer ones read.
+     */
     static String streamError(EtcdException error) {
         JsonObject detail = new JsonObject();
         detail.addProperty("grpc_code", error.code().number());

@@ -3,7 +3,7 @@ package io.quorate.kv.etcd.migrate;
 import io.grpc.Status;
 import java.util.Objects;
 
-/** A call to the source has failed. */
+/** A call to the etcd cluster that is the source of a migration has failed. */
 final class SourceException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -45,7 +45,10 @@ final class Allowance {
         return scale / 8;
     }
 
-    /** The number of rows in one segment whose key count the front end caches. */
+    /**
+     * The number of rows in one segment: a part of a key range whose key count the front end
+     * caches.
+     */
     int segmentRows() {
         return Math.max(2, scale / 2);
     }

@@ -9,9 +9,9 @@ import java.util.function.BooleanSupplier;
 /**
  * Deletes all keys of a span or of a lease in one revision, regardless of their number.
  *
- * <p>A deletion that exceeds the allowance of its run continues in later runs. Its revision stays
- * invisible until the last step, so readers see either all of the keys or none. Other writes wait
- * meanwhile.
+ * <p>A deletion that is too much work for one run of the program (see {@link Allowance}) continues
+ * in later runs. Its revision stays invisible until the last step, so readers see either all of the
+ * keys or none. Other writes wait meanwhile.
  */
 final class Deletions {
 

@@ -6,17 +6,17 @@ import io.quorate.kv.program.PlainTable;
 import java.util.Optional;
 
 /**
- * The row that holds the store's counters and its unfinished work. Each run reads it once, and
- * writes it at most once.
+ * The row that holds the etcd store's counters and its unfinished work. Each run of the program
+ * reads it once, and writes it at most once.
  */
 final class Head {
 
     private static final Bytes KEY = Bytes.utf8("H");
 
     /**
-     * A deletion that takes several steps.
+     * A deletion of keys that takes several steps.
      *
-     * @param rest the keys that are left
+     * @param rest the keys that remain to be deleted
      * @param lease if not 0, only the keys of this lease are deleted, and then the lease
      */
     record Deletion(KeySpan rest, long lease) {}
@@ -36,11 +36,11 @@ final class Head {
 
     /**
      * How far the {@link Sweeper} has deleted compacted history. The history is complete for reads
-     * at this place or later.
+     * at this position or later.
      */
     Place swept = Place.startOf(0);
 
-    /** The revision up to which the sweep may currently delete obsolete rows. */
+    /** The revision up to which the {@link Sweeper} may currently delete obsolete rows. */
     long sweepLimit;
 
     /** The revision that becomes the {@link #sweepLimit} at {@link #nextLimitMillis}. */
@@ -59,7 +59,10 @@ final class Head {
     /** When the last outage ended. */
     long recoveredMillis;
 
-    /** The end of the grace period after an outage, during which leases are extended. */
+    /**
+     * The end of the grace period after an outage, in which clients get extra time to renew their
+     * leases.
+     */
     long graceEndMillis;
 
     /** The time at which the program has asked for {@link EtcdProgram#wake} to run. */
@@ -76,12 +79,12 @@ final class Head {
         stored = row.orElseGet(this::encode);
     }
 
-    /** The place after the last finished revision, which is the state that readers see. */
+    /** The position in the history after the last finished revision: the state that readers see. */
     Place present() {
         return Place.after(revision);
     }
 
-    /** The place of the next event. */
+    /** The position in the history that the next event will get. */
     Place next() {
         return new Place(revision + 1, openEvents);
     }

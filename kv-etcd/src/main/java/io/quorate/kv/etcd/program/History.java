@@ -163,8 +163,8 @@ final class History {
     }
 
     /**
-     * Deletes the rows that this event has made obsolete. Only reads at or before its place would
-     * need them.
+     * Deletes the rows that {@code event} has made obsolete. Only reads of the states before that
+     * event would need them.
      */
     void sweep(Place place, EventRow event) {
         Bytes key = event.entry().key();

@@ -3,9 +3,9 @@ package io.quorate.kv.etcd.program;
 import io.quorate.api.Bytes;
 
 /**
- * A key without its value, which is in the row of its event.
+ * The stored metadata of a key. The key's value is stored separately, with the event that wrote it.
  *
- * @param place the place of the key's event
+ * @param place the position of that event in the history
  * @param version 0 if the event is a deletion
  */
 record KeyRow(Place place, long createRevision, long version, long lease, int valueBytes) {

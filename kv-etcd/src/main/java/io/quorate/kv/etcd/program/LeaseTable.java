@@ -122,8 +122,8 @@ final class LeaseTable {
     }
 
     /**
-     * Visits the index entries with a deadline before {@code endMillis}. The scan starts after the
-     * entries that earlier runs have deleted.
+     * Visits the entries of the deadline index that are before {@code endMillis}. The scan starts
+     * at the first deadline recorded in {@link Head}, so it need not step over deleted entries.
      */
     void visitDeadlines(long endMillis, Predicate<Deadline> visitor) {
         meta.scan(

@@ -22,26 +22,32 @@ final class Leases {
 
     static final long GRACE_MILLIS_MAX = 10_000;
 
-    /** The grace period, as a multiple of the wake-up's delay. */
+    /**
+     * The grace period for leases after an outage, as a multiple of how late the program's timer
+     * has fired.
+     */
     private static final long GRACE_FACTOR = 3;
 
     /**
-     * Frequent wake-ups start this long before a deadline. An outage that began earlier is
-     * underestimated, but if it lasts until the deadline, the grace period is still {@link
-     * #GRACE_MILLIS_MAX}.
+     * This long before a lease deadline, the program's timer starts to fire frequently, to detect
+     * outages. An outage that began earlier is underestimated, but if it lasts until the deadline,
+     * the grace period is still {@link #GRACE_MILLIS_MAX}.
      */
     private static final long NEAR_MILLIS = 14_000;
 
     /**
-     * A wake-up that is delayed by more than this counts as an outage. So an undetected outage
-     * lasts at most this long plus {@link #HEARTBEAT_MILLIS}. Even the shortest lease survives such
-     * an outage if its client renews it after a third of its TTL.
+     * If the program's timer fires more than this late, that counts as an outage. So an undetected
+     * outage lasts at most this long plus {@link #HEARTBEAT_MILLIS}. Even the shortest lease
+     * survives such an outage if its client renews it after a third of its TTL.
      */
     private static final long LATE_MILLIS = 800;
 
     private static final long HEARTBEAT_MILLIS = 400;
 
-    /** Deadlines are rounded up to a multiple of this, so that close ones share a wake-up. */
+    /**
+     * The timer for a lease deadline is rounded up to a multiple of this, so that one timer event
+     * serves deadlines that are close together.
+     */
     private static final long PRECISION_MILLIS = 100;
 
     /**
@@ -151,7 +157,10 @@ final class Leases {
         return new Result.LeaseIds(ids, !allowance.canRead());
     }
 
-    /** Charges for one more row of the reply, and returns whether the allowance had room for it. */
+    /**
+     * Charges one more row of the reply to this run's work limit, and returns whether the limit had
+     * room for it.
+     */
     private boolean take(int bytes) {
         boolean fits = allowance.canRead();
         allowance.chargeRow();
@@ -159,7 +168,10 @@ final class Leases {
         return fits;
     }
 
-    /** Starts a grace period if this wake-up is late. Call it first in each wake-up. */
+    /**
+     * Starts a grace period for the leases if the program's timer has fired late, which indicates
+     * an outage. Call it first whenever the timer fires.
+     */
     void detectOutage() {
         long lateMillis = context.timeMillis() - head.wakeMillis;
         if (lateMillis > LATE_MILLIS) {
@@ -167,7 +179,7 @@ final class Leases {
         }
     }
 
-    /** Gives the clients this much time to renew their leases. */
+    /** Begins a grace period of {@code millis} in which clients can renew their leases. */
     void beginGrace(long millis) {
         head.recoveredMillis = context.timeMillis();
         head.graceEndMillis = Math.max(head.graceEndMillis, context.timeMillis() + millis);

@@ -26,8 +26,9 @@ final class Queries {
     }
 
     /**
-     * Refuses the request unless the state at this place can be read. A read that has already begun
-     * may continue below the compacted revision, until the sweep reaches its place.
+     * Refuses the request unless the state at {@code place} can be read. A read that has already
+     * begun may continue below the compacted revision, until the {@link Sweeper} has deleted the
+     * history that it needs.
      */
     private void requireStored(Place place) {
         if (place.isBefore(head.swept)) {

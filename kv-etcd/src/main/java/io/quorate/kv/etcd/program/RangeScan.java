@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one part of a selection: as many of its first keys as the run's allowance permits. */
+/**
+ * Reads one part of a {@link Selection}: as many of its first keys as the work limit of one program
+ * run permits.
+ */
 final class RangeScan implements History.Visitor {
 
     private final History history;

@@ -4,10 +4,10 @@ import io.quorate.api.Bytes;
 import java.util.List;
 
 /**
- * The reply to a call.
+ * The reply to a call of the etcd program.
  *
  * @param results the results of the first requests, in order. The program has not run the remaining
- *     requests, because the call reached its allowance or a deletion is in progress; the caller
+ *     requests, because the call reached its work limit or a deletion is in progress; the caller
  *     must send them again
  */
 public record Reply(Summary summary, List<Result> results) {

@@ -52,16 +52,22 @@ public sealed interface Request {
     /** Continues a read, and returns its next {@link Result.Part}. */
     record Continue(Selection rest, Place place) implements Request {}
 
-    /** Counts the keys of a span, and returns {@link Result.Segments}. */
+    /**
+     * Counts the keys that {@code span} had at the position {@code place} in the history, and
+     * returns {@link Result.Segments}.
+     */
     record Count(KeySpan span, Place place) implements Request {}
 
     /**
-     * Lists the keys that were created and deleted between two places, as a {@link
-     * Result.Turnover}.
+     * Lists the keys that were created and deleted between two positions in the history, as a
+     * {@link Result.Turnover}.
      */
     record Turnover(Place from, Place to) implements Request {}
 
-    /** Reads the {@link Result.Events} of a span, starting at a place. */
+    /**
+     * Reads the {@link Result.Events} of a span of keys, starting at the position {@code from} in
+     * the history.
+     */
     record Events(KeySpan span, Place from, boolean wantsPrevious) implements Request {}
 
     /** Compacts the history before a revision, and returns a {@link Result.Done}. */
@@ -108,8 +114,8 @@ public sealed interface Request {
     record Import(long token, List<Result.Lease> leases, List<Entry> entries) implements OfImport {}
 
     /**
-     * Ends an import, and returns a {@link Result.Done}. The store continues above the given
-     * revision.
+     * Ends an import, and returns a {@link Result.Done}. The store's revisions continue above
+     * {@code revision}.
      */
     record EndImport(long token, long revision, boolean keepsData) implements OfImport {}
 
@@ -129,8 +135,8 @@ public sealed interface Request {
     }
 
     /**
-     * Whether the request may compare a range of keys. The allowance of a run does not limit that
-     * work.
+     * Whether the request may compare a range of keys. The {@code Allowance}, which limits the
+     * other work of one run of the program, does not limit such comparisons.
      */
     default boolean comparesRanges() {
         return this instanceof Txn txn

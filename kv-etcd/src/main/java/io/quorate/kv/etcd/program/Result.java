@@ -53,9 +53,9 @@ public sealed interface Result {
     /**
      * The result of a deletion.
      *
-     * @param before a read of the span before the deletion
-     * @param isFinished false if the deletion needs further steps; it is invisible until they are
-     *     done
+     * @param before a read of the key range before the deletion
+     * @param isFinished false if the deletion needs further steps; reads do not see the deletion
+     *     until they are done
      */
     record Deleted(Part before, boolean isFinished) implements Result {}
 
@@ -65,7 +65,8 @@ public sealed interface Result {
     /**
      * The result of a request that returns no data.
      *
-     * @param isFinished as in {@link Deleted}
+     * @param isFinished false if the request has begun a deletion that needs further steps, as in
+     *     {@link Deleted}
      */
     record Done(long revision, boolean isFinished) implements Result {}
 
@@ -86,14 +87,20 @@ public sealed interface Result {
     /** One page of lease ids. */
     record LeaseIds(List<Long> ids, boolean hasMore) implements Result {}
 
-    /** The number of keys from the end of the previous segment to {@code end}. */
+    /**
+     * A part of a key range, from the end of the previous segment to {@code end}, with its number
+     * of keys.
+     */
     record Segment(Bytes end, long count) {}
 
-    /** Adjacent segments from the start of a span. The last one may end before the span does. */
+    /**
+     * The result of counting a key range: adjacent segments from its start. The last segment may
+     * end before the range does.
+     */
     record Segments(List<Segment> segments) implements Result {}
 
     /**
-     * The keys that were created and deleted.
+     * The keys that were created and deleted between two points of the history.
      *
      * @param isComplete false if there were too many events to read them all
      */

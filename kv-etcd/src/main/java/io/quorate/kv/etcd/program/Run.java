@@ -7,7 +7,7 @@ import io.quorate.kv.program.ProgramContext;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One execution of the program: for a batch of requests, or for a wake-up by its timer. */
+/** One execution of the etcd program: for a batch of requests, or for a timer wake-up. */
 final class Run {
 
     private final ProgramContext context;
@@ -36,7 +36,7 @@ final class Run {
         this.imports = new Imports(context, head, history, table, leases, meta::clear);
     }
 
-    /** Runs requests in order, until the allowance is used up. */
+    /** Runs requests in order, until this run's work limit ({@link Allowance}) is reached. */
     Bytes serve(List<Request> requests, boolean writes) {
         List<Result> results = new ArrayList<>();
         for (Request request : requests) {

@@ -25,7 +25,7 @@ public interface Call {
     /** Whether the client has read nearly all replies. */
     boolean isReady();
 
-    /** Sends a reply, unless the memory for unread replies is used up. */
+    /** Sends a reply. Returns false instead if the memory for unread replies is used up. */
     boolean send(Message reply);
 
     void complete();
@@ -33,9 +33,9 @@ public interface Call {
     void fail(EtcdException error);
 
     /**
-     * Returns the connection's caller with the token of one call, if the call has a token. Clients
-     * send it in the token header or the authorization header, with or without the prefix {@code
-     * Bearer}.
+     * Returns {@code peer} with the token of one call attached, or unchanged if the call has none.
+     * Clients send the token in the token header or the authorization header, with or without the
+     * prefix {@code Bearer}.
      */
     static KvCaller withToken(
             KvCaller peer, @Nullable String token, @Nullable String authorization) {

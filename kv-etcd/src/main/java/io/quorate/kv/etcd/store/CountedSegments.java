@@ -81,8 +81,8 @@ final class CountedSegments {
     }
 
     /**
-     * The prefix of the span that must be counted in the store: it ends at the next segment
-     * boundary.
+     * The first part of {@code span}, up to the next boundary of a cached segment. Its keys must be
+     * counted in the store.
      */
     KeySpan gapIn(KeySpan span) {
         int index = floor(span.key());

@@ -32,8 +32,8 @@ import java.util.concurrent.CompletableFuture;
  * them. Thread-safe; no method blocks or throws.
  *
  * <p>A future fails with an {@link EtcdException}. It completes on a thread of the store, which its
- * callbacks must not block. The store counts a reply in the node's budget until then; the caller
- * counts requests and unsent replies.
+ * callbacks must not block. Until it completes, the store counts the reply against the node's
+ * {@link BufferLimit}; the caller counts requests and unsent replies.
  */
 public interface EtcdStore extends AutoCloseable {
 

@@ -187,7 +187,10 @@ final class KvRequests {
         };
     }
 
-    /** Throws if two operations that can both run put the same key, or put and delete it. */
+    /**
+     * Collects the keys that {@code operation} may write. Throws if two nested operations that can
+     * both run put the same key, or if one puts a key that the other deletes.
+     */
     private static Writes writesOf(Request.Operation operation) {
         if (operation instanceof Request.Txn txn) {
             return writesOf(txn.success()).and(writesOf(txn.failure()));

@@ -15,8 +15,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes a read whose first part has not covered the whole span. All parts read the same {@code
- * Place}, so the result is consistent.
+ * Completes a range read whose first response has not covered all its keys. All parts are read at
+ * the same point in the history ({@code Place}), so the result is consistent.
  */
 final class LongReads {
 
@@ -132,8 +132,8 @@ final class LongReads {
         }
 
         /**
-         * The limit for the next part. If the read has a limit, this is at least 1, since 0 would
-         * mean no limit.
+         * The maximum number of entries to request in the next part of the read. If the read has a
+         * limit, this is at least 1, since 0 would mean no limit.
          */
         private long restLimit() {
             return selection.isInKeyOrder() && selection.limit() > 0

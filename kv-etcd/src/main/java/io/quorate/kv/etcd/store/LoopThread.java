@@ -8,8 +8,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of one loop. It reports exceptions of its tasks, and drops tasks that are submitted
- * after shutdown.
+ * A single-threaded executor that serves as an event loop. It reports exceptions of its tasks, and
+ * drops tasks that are submitted after shutdown.
  */
 final class LoopThread extends ScheduledThreadPoolExecutor {
 

@@ -62,7 +62,7 @@ final class RangeCounts {
     private final Function<Request, CompletableFuture<Result>> program;
     private final Deque<Job> jobs = new ArrayDeque<>();
 
-    /** The cached counts by place, the least recently used first. */
+    /** The cached counts for each point in the history, the least recently used first. */
     private final Map<Place, CountedSegments> byPlace = new LinkedHashMap<>(16, 0.75f, true);
 
     private boolean isQuerying;

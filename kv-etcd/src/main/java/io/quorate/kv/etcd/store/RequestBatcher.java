@@ -79,7 +79,9 @@ final class RequestBatcher {
     private final BufferLimit.Share memory;
     private final Queue<Job> arrivals = new ConcurrentLinkedQueue<>();
 
-    /** Set while the loop is going to poll the arrivals anyway, so a new job need not wake it. */
+    /**
+     * Set while the loop is going to poll {@link #arrivals} anyway, so a new job need not wake it.
+     */
     private final AtomicBoolean isAwake = new AtomicBoolean();
 
     private volatile boolean isClosed;
@@ -98,7 +100,8 @@ final class RequestBatcher {
         this.destination = destination;
         this.bytesMax = bytesMax;
         this.pacer = new BatchPacer(loop, this::send);
-        // Jobs never wait for their client, so this share needs no eviction.
+        // The eviction callback does nothing: a queued request never waits for its client, so no
+        // client can stall this memory.
         this.memory = buffers.open(() -> {});
     }
 

@@ -21,7 +21,9 @@ final class Round {
     private final long bytesMax;
     private final Map<WatcherIndex.Group, SpanEvents> byGroup = new LinkedHashMap<>();
 
-    /** The groups whose events do not fit into the memory of a round. */
+    /**
+     * The watcher groups that were dropped because their events exceed this round's memory limit.
+     */
     private final Set<WatcherIndex.Group> overflown = new LinkedHashSet<>();
 
     private Request.Events next;
@@ -64,8 +66,8 @@ final class Round {
     }
 
     /**
-     * Drops the groups with the most events, until the remaining events of a huge revision fit into
-     * the round's memory.
+     * Drops the watcher groups whose events take the most memory, until the remaining events fit
+     * into {@link #bytesMax}. This is needed for a revision with very many events.
      */
     private void shed() {
         for (long share = bytesMax / 2; bytes > bytesMax; share /= 8) {

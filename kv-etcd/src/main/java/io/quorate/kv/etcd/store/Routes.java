@@ -112,12 +112,17 @@ final class Routes {
         return writes.offer(request);
     }
 
-    /** Waits for the last step of a deletion that has already taken effect. */
+    /**
+     * Waits for the last step of a large deletion that has begun. Reads do not see the deletion
+     * until then.
+     */
     CompletableFuture<Result> awaitDeletion() {
         return writes.submit(new Request.AwaitDeletion());
     }
 
-    /** Renewals have their own batcher, since a long deletion holds up other writes. */
+    /**
+     * Renews leases. Renewals have their own batcher, since a long deletion holds up other writes.
+     */
     CompletableFuture<Result> renew(Request.Renew request) {
         return renewals.offer(request);
     }
@@ -143,8 +148,8 @@ final class Routes {
     }
 
     /**
-     * Reads at a fixed place in the history: from the local state if this node has reached that
-     * place, and otherwise with a linearizable query.
+     * Reads the keys as of a fixed revision and event: from the local state if this node has
+     * applied that far, and otherwise with a linearizable query.
      */
     CompletableFuture<Result> readAtPlace(Request request) {
         return laterParts

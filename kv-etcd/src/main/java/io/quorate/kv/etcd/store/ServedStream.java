@@ -184,8 +184,8 @@ final class ServedStream {
     }
 
     /**
-     * Sends the queued responses that the client is ready for, and resumes the parked watchers once
-     * the queue is empty. Returns whether any are still parked.
+     * Sends the queued responses that the client is ready for. Once the queue is empty, resumes the
+     * watchers that were parked because it was full. Returns whether any are still parked.
      */
     boolean flush() {
         outbox.flush();

@@ -10,14 +10,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one span in one round. Watchers with the same options share the encoded messages.
+ * The events of one watched key range in one {@link Round} of the watch feed. Watchers with the
+ * same options share the encoded messages.
  */
 final class SpanEvents {
 
     /** Once a response reaches this size, it ends with the current revision. */
     private static final int RESPONSE_BYTES = 256 << 10;
 
-    /** An event, which the lists of several spans can share. */
+    /** A watch event. One instance is shared by all watched key ranges that it matches. */
     static final class Shared {
         private static final int OVERHEAD_BYTES = 160;
 

@@ -52,8 +52,8 @@ final class WatchFeed {
     private long fed;
 
     /**
-     * The revision after the last catch-up round. The next round serves watchers beyond it, so that
-     * every watcher gets a turn.
+     * The first revision that the last read for lagging watchers did not cover. The next such read
+     * serves watchers beyond this revision, so that every watcher gets a turn.
      */
     private long cohortNext;
 
@@ -167,7 +167,7 @@ final class WatchFeed {
                 (round, outcome) -> finishCohort(cohort, round, outcome));
     }
 
-    /** How the reads of a round have ended. */
+    /** The result of reading the events for one set of watchers. */
     private enum Outcome {
         READ,
         COMPACTED,
@@ -195,7 +195,10 @@ final class WatchFeed {
                                                 })));
     }
 
-    /** Returns empty if the round needs another page. */
+    /**
+     * Adds the result of one read to {@code round}, and returns the round's outcome; empty if
+     * another page of events must be read.
+     */
     private static Optional<Outcome> accept(Round round, Result result) {
         if (result instanceof Result.Events page && !page.next().equals(round.request().from())) {
             return round.add(page) ? Optional.of(Outcome.READ) : Optional.empty();

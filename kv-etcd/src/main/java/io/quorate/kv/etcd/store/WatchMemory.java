@@ -37,7 +37,8 @@ final class WatchMemory {
     }
 
     /**
-     * Counts a new stream, or returns false if the open streams already hold half of the budget.
+     * Counts a new stream, or returns false if the open streams already hold half of the node's
+     * memory budget for clients.
      */
     boolean tryAddStream() {
         boolean fits =
@@ -58,8 +59,8 @@ final class WatchMemory {
     }
 
     /**
-     * Whether the clients' memory has room to send a response now. The fixed memory of open streams
-     * is not counted, since waiting would not free it.
+     * Whether the node's memory budget for clients has room to send a response now. The fixed
+     * memory of open streams is not counted, since waiting would not free it.
      */
     boolean canSend() {
         long fixedBytes = (long) streams() * BufferLimit.CALL_BYTES;

@@ -22,8 +22,8 @@ final class Watches implements ProgramListener {
     private static final long TICK_MILLIS = 100;
 
     /**
-     * The store's summary is read every this many ticks even if no event arrives, to keep the
-     * node's status current.
+     * The number of ticks between reads of the store's revisions and counters. They are read even
+     * if no event arrives, to keep the node's status current.
      */
     private static final int TICKS_PER_REFRESH = 10;
 
@@ -36,8 +36,8 @@ final class Watches implements ProgramListener {
     private final Set<ServedStream> streams = new LinkedHashSet<>();
 
     /**
-     * The pending tasks of streams, in order. None runs before the store's summary has been read
-     * once.
+     * The pending tasks of the watch streams, in order. None runs before the store's revisions and
+     * counters have been read once.
      */
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
@@ -175,8 +175,8 @@ final class Watches implements ProgramListener {
     }
 
     /**
-     * Reads the store's summary from this node's state. If that fails, all streams fail, so that
-     * their clients try another node.
+     * Reads the store's revisions and counters from this node's state. If that fails, all watch
+     * streams fail, so that their clients try another node.
      */
     private void refresh() {
         if (isRefreshing) {

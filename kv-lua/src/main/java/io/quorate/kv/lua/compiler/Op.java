@@ -6,13 +6,13 @@ package io.quorate.kv.lua.compiler;
  * the fields of the {@link Instruction}.
  */
 public enum Op {
-    /** Pushes the constant. */
+    /** Pushes the instruction's constant. */
     CONSTANT(1),
-    /** Pushes the local variable in slot a. */
+    /** Pushes the local variable in stack slot {@code a}. */
     GET_LOCAL(1),
-    /** Pushes the upvalue a. */
+    /** Pushes the upvalue with index {@code a}. */
     GET_UPVALUE(1),
-    /** Pushes the global variable that the constant names. */
+    /** Pushes the global variable whose name is the instruction's constant. */
     GET_GLOBAL(1),
     /** Replaces the table on top with {@code table[constant]}. */
     GET_FIELD(0),
@@ -24,21 +24,21 @@ public enum Op {
     SET_UPVALUE(-1),
     SET_GLOBAL(-1),
     /**
-     * Assigns the top value to {@code table[constant]}, for the table in slot a. Then truncates the
-     * stack to b values.
+     * Assigns the top value to {@code table[constant]}, for the table in stack slot {@code a}. Then
+     * truncates the stack to {@code b} values.
      */
     SET_FIELD(-1),
-    /** As {@link #SET_FIELD}, but with the key in slot a + 1. */
+    /** As {@link #SET_FIELD}, but the key is in stack slot {@code a + 1}. */
     SET_INDEX(-1),
     NEW_TABLE(1),
-    /** Pops a key and a value into the table in slot a. */
+    /** Pops a key and a value, and stores them in the table in stack slot {@code a}. */
     SET_ENTRY(-2),
     /**
-     * Pops all values above the table in slot a, and stores them in it under the keys b, b + 1 and
-     * so on.
+     * Pops all values above the table in stack slot {@code a}, and stores them in that table under
+     * the keys {@code b}, {@code b + 1} and so on.
      */
     SET_LIST(0),
-    /** Truncates the stack to the height a. */
+    /** Truncates the stack to {@code a} values. */
     TRUNCATE(0),
     ADD(-1),
     SUBTRACT(-1),
@@ -49,7 +49,7 @@ public enum Op {
     NEGATE(0),
     NOT(0),
     LENGTH(0),
-    /** Replaces the values from slot a on with their concatenation. */
+    /** Replaces the values from stack slot {@code a} up to the top with their concatenation. */
     CONCATENATE(0),
     EQUAL(-1),
     NOT_EQUAL(-1),
@@ -57,7 +57,10 @@ public enum Op {
     LESS_OR_EQUAL(-1),
     GREATER(-1),
     GREATER_OR_EQUAL(-1),
-    /** Jumps to instruction a. All other jumps have their target in a too. */
+    /**
+     * Jumps to the instruction with index {@code a}. All other jumps also have their target in the
+     * operand {@code a}.
+     */
     JUMP(0),
     /** Pops a value, and jumps if it is false. */
     JUMP_IF_FALSE(-1),
@@ -65,25 +68,38 @@ public enum Op {
     AND(-1),
     /** Jumps if the top value is true, and otherwise pops it. */
     OR(-1),
-    /** Checks the start, limit and step from slot b on, and jumps to the loop's test. */
+    /**
+     * Begins a numeric {@code for} loop: checks its start, limit and step, which begin at stack
+     * slot {@code b}, and jumps to the loop's {@link #FOR_TEST}.
+     */
     FOR_PREPARE(0),
     /**
-     * Advances the loop counter in slot b. If the counter is within the limit, pushes it and jumps.
+     * Advances the loop counter in stack slot {@code b}. If the counter is within the loop's limit,
+     * pushes the counter and jumps.
      */
     FOR_TEST(0),
-    /** Pushes the iterator, state and control value from slot b on, for a call. */
+    /**
+     * Prepares the call of a generic {@code for} loop's iterator: pushes the iterator, its state
+     * and the control value, which begin at stack slot {@code b}.
+     */
     ITERATOR_PUSH(3),
-    /** If the iterator in slot b has returned a value, makes it the control value and jumps. */
+    /**
+     * If the iterator in stack slot {@code b} has returned a value other than nil, makes that value
+     * the loop's control value and jumps.
+     */
     ITERATOR_TEST(0),
-    /** Calls the function in slot a with the values above it, and leaves b results there. */
+    /**
+     * Calls the function in stack slot {@code a} with the values above it as arguments, and leaves
+     * {@code b} results starting at that slot.
+     */
     CALL(0),
     /** As {@link #CALL}, but a called Lua function replaces the current frame. */
     TAIL_CALL(0),
-    /** Returns the values from slot a on. */
+    /** Returns the values from stack slot {@code a} up to the top of the stack. */
     RETURN(0),
-    /** Pushes b values of {@code ...}. */
+    /** Pushes {@code b} of the function's variable arguments ({@code ...}). */
     VARARGS(0),
-    /** Pushes a new function, whose {@link Prototype} is the constant. */
+    /** Pushes a new function, whose {@link Prototype} is the instruction's constant. */
     CLOSURE(1);
 
     private final int growth;

@@ -11,8 +11,8 @@ import java.util.List;
 final class JsonSettings {
 
     /**
-     * The values of an on/off setting. Only {@code encode_invalid_numbers} also accepts {@code
-     * AS_NULL}.
+     * The first of the values of an on/off setting: {@code OFF}, {@code ON} and {@code AS_NULL}.
+     * Only {@code encode_invalid_numbers} accepts {@code AS_NULL}.
      */
     static final int OFF = 0;
 

@@ -30,7 +30,7 @@ final class MessagePackLibrary {
     }
 
     /**
-     * Decodes values. If a limit or an offset is given, they are preceded by the offset at which to
+     * Decodes values. If a limit or an offset is given, the first result is the offset at which to
      * continue, which is -1 at the end of the input.
      */
     private static Object unpack(Call call, int limit, int offset) {

@@ -64,7 +64,10 @@ final class PatternFunctions {
         return true;
     }
 
-    /** Unlike {@link String#indexOf}, this charges for the comparisons that it really makes. */
+    /**
+     * Finds {@code part} in {@code text} as {@link String#indexOf} does, but charges {@code budget}
+     * for the character comparisons that it makes.
+     */
     private static int indexOf(String text, String part, int from, Budget budget) {
         for (int at = from; at <= text.length() - part.length(); at++) {
             int equal = 0;

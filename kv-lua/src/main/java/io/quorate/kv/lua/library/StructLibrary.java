@@ -102,7 +102,10 @@ final class StructLibrary {
         return Values.toLong(size);
     }
 
-    /** Adds the value of one item, and returns the position after it. */
+    /**
+     * Unpacks one item of the format into {@code values}, and returns the offset in {@code data}
+     * after that item.
+     */
     private static int read(
             StructFormat format,
             String data,

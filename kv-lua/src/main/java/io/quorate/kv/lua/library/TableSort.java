@@ -35,7 +35,10 @@ final class TableSort {
         return Values.NONE;
     }
 
-    /** Recurses only into the smaller part, so the depth is logarithmic. */
+    /**
+     * Sorts the elements from {@code first} to {@code last}. Recurses only into the smaller
+     * partition, so the depth is logarithmic.
+     */
     private void sort(int first, int last) {
         budget.enter();
         int low = first;

@@ -126,7 +126,10 @@ public final class Budget {
         return usedBytes;
     }
 
-    /** The number of held bytes, to be passed to {@link #release} later as a mark. */
+    /**
+     * The bytes that count as held: allocated, but possibly referenced only by Java variables. Pass
+     * this number to {@link #release} later.
+     */
     public long held() {
         return heldBytes;
     }

@@ -14,17 +14,20 @@ public abstract class LuaObject {
 
     private final boolean isShared;
 
-    /** The number of the last census that counted this object. */
+    /**
+     * The number of the last {@link Census} (a count of the reachable memory) that counted this
+     * object.
+     */
     int census;
 
-    /** An object that belongs to one run. */
+    /** Creates an object that belongs to one run of a script, and charges that run for it. */
     protected LuaObject(Budget budget, long bytes) {
         budget.allocate(bytes);
         this.id = budget.nextId();
         this.isShared = false;
     }
 
-    /** An immutable object that all runs share. No run is charged for it. */
+    /** Creates an immutable object that all runs of scripts share. No run is charged for it. */
     protected LuaObject(String name) {
         this.id = name.hashCode() | Integer.MIN_VALUE;
         this.isShared = true;

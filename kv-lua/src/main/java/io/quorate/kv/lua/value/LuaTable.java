@@ -29,7 +29,9 @@ public final class LuaTable extends LuaObject {
         super(budget, OWN_BYTES);
     }
 
-    /** A read-only table that all runs share. Its values must be immutable too. */
+    /**
+     * Creates a read-only table that all runs of scripts share. Its values must be immutable too.
+     */
     public LuaTable(String name, Map<String, Object> entries, @Nullable LuaTable metatable) {
         super(name);
         Budget unlimited = new Budget(steps -> {}, Long.MAX_VALUE);
@@ -38,7 +40,10 @@ public final class LuaTable extends LuaObject {
         this.isReadOnly = true;
     }
 
-    /** A read-only copy of a shared table for one run, which may {@link #bind} its keys. */
+    /**
+     * A read-only copy of a shared table for one run of a script. That run may replace the values
+     * of existing keys with {@link #bind}.
+     */
     public LuaTable copyForRun(Budget budget) {
         LuaTable copy = new LuaTable(budget);
         copy.hash = hash == null ? null : hash.copyWithSameKeys();

@@ -20,7 +20,7 @@ public final class Builtin extends LuaObject {
     final Body body;
     private final List<Object> retained;
 
-    /** A function without state, which all runs share. */
+    /** Creates a function without state, which all runs of scripts share. */
     public Builtin(String name, Body body) {
         super(name);
         this.body = body;

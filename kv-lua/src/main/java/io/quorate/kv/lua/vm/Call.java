@@ -44,7 +44,7 @@ public final class Call {
         return number <= count ? thread.values[frame.position + number] : NIL;
     }
 
-    /** The arguments starting at this number. */
+    /** The arguments from position {@code number} on. */
     public Object[] from(int number) {
         return number > count
                 ? Values.NONE
@@ -79,7 +79,7 @@ public final class Call {
         return value;
     }
 
-    /** A number, truncated to 64 bits. */
+    /** The argument at position {@code number}, as an integer truncated to 64 bits. */
     public long whole(int number) {
         return Values.toLong(number(number));
     }
@@ -88,7 +88,7 @@ public final class Call {
         return get(number) == NIL ? otherwise : whole(number);
     }
 
-    /** A number, truncated to 32 bits. */
+    /** The argument at position {@code number}, as an integer truncated to 32 bits. */
     public int integer(int number) {
         return (int) whole(number);
     }

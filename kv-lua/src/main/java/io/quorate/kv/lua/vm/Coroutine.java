@@ -50,7 +50,7 @@ public final class Coroutine extends LuaObject {
         return status;
     }
 
-    /** Makes room for values up to a position. */
+    /** Grows the stack so that it can hold {@code end} values. */
     void reserve(int end) {
         if (end > values.length) {
             if (end > VALUES_MAX) {
@@ -123,7 +123,8 @@ public final class Coroutine extends LuaObject {
 
     @Override
     protected void count(Census census) {
-        // Values above the top are not counted, so they are cleared to let Java collect them.
+        // The census skips the slots above the top of the stack, so clear them to let Java collect
+        // their values.
         Arrays.fill(values, top, values.length, NIL);
         census.addBytes(OWN_BYTES + (long) Frame.BYTES * paidFrames);
         census.addArray(values, top);

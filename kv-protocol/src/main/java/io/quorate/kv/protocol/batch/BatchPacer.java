@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BatchPacer {
 
-    /** With fewer active clients, lingering saves too little to be worth a timer. */
+    /**
+     * With fewer active clients, delaying a batch for further requests saves too little to be worth
+     * a timer.
+     */
     public static final int LINGER_CLIENTS_MIN = 4;
 
     private static final long LINGER_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
@@ -66,7 +69,7 @@ public final class BatchPacer {
         }
     }
 
-    /** Ends the linger early, since all expected requests have arrived. */
+    /** Stops delaying the next batch, since all expected requests have arrived. */
     public void stopLingering() {
         if (lingering != null && lingering.cancel(false)) {
             lingering = null;

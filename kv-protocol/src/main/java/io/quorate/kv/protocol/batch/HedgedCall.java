@@ -145,11 +145,12 @@ final class HedgedCall<A> {
         } else if (!isOutcomeUnknown()) {
             fail(why.toBuilder());
         } else if (unanswered == 0 && why.getCode().startsWith(KvErrorCode.INVALID)) {
-            // No further attempt can settle the outcome, and other writes are waiting.
+            // The request is refused as invalid, so no retry can reveal whether an earlier attempt
+            // took effect. Give up now, since other writes are waiting.
             fail(why.toBuilder().setOutcomeUnknown(true));
         } else if (!anyUnknown) {
-            // Wait for the attempts in flight. More attempts would only keep the outcome unknown
-            // for longer.
+            // The outcome is unknown only because attempts are still in flight, so wait for them.
+            // Further attempts would keep it unknown for longer.
             attemptAfter(
                     Math.max(
                             HEDGE_DELAY_MILLIS, TIMEOUT.minusNanos(elapsedNanos()).toMillis() + 1));

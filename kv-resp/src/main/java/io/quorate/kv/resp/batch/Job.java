@@ -109,7 +109,10 @@ public final class Job {
         return this;
     }
 
-    /** Sets the reply to use instead of a refusal, if the program's version is too old. */
+    /**
+     * Sets the reply that the client gets instead of an error if the cluster runs a version of the
+     * Redis program that is too old for this job.
+     */
     public Job ifOldVersion(Supplier<Bytes> answer) {
         onOldVersion = answer;
         return this;

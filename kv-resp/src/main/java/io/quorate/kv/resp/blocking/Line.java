@@ -57,7 +57,10 @@ final class Line {
         signalled = true;
     }
 
-    /** Sets the size of the next round from the number of elements that a probe has found. */
+    /**
+     * Sets the size of the next round of retries from the {@code amount} of elements that a probe
+     * (a read-only check of the key) has found.
+     */
     void found(BlockingRequest request, long amount) {
         lastTurns = amount == 0 ? 0 : lastTurns;
         nextTurns = amount == 0 ? 0 : request.turns(amount, lastTurns);
@@ -68,9 +71,9 @@ final class Line {
     }
 
     /**
-     * Begins the next round if one is due, and returns the waiters to retry, the oldest first. To
-     * keep arrival order, the round stops before the first waiter that is busy with another
-     * attempt. If that leaves the round empty, it stays due.
+     * Begins the next round of retries if one is due, and returns the waiters to retry, the oldest
+     * first. To keep arrival order, the round stops before the first waiter that is busy with
+     * another attempt. If that leaves no waiter to retry, the round stays due.
      */
     List<Waiter> beginRound() {
         int turns = running > 0 ? 0 : Math.max(nextTurns, signalled ? 1 : 0);

@@ -15,8 +15,8 @@ final class Lines {
     private final Map<Place, Map<Object, Line>> byPlace = new HashMap<>();
 
     /**
-     * Appends a waiter to the line of each of its keys. A waiter that consumes nothing (XREAD) does
-     * not compete with other waiters, so it gets a line of its own for each key.
+     * Appends a waiter to the wait queue of each of its keys. A waiter that consumes nothing
+     * (XREAD) does not compete with other waiters, so it gets a queue of its own for each key.
      */
     void join(Waiter waiter) {
         Object name = waiter.request.competition().map(Object.class::cast).orElse(waiter);

@@ -19,8 +19,9 @@ record PopRequest(Request request, Source source, int firstKey, int keysEnd, lon
         implements BlockingRequest {
 
     /**
-     * A round retries one waiter for every this many elements of the key, and at least one. Other
-     * nodes may have waiters for the same key, so no node should try to pop all elements.
+     * A round of retries includes one waiter for every this many elements of the key, and at least
+     * one waiter. Other nodes may have waiters for the same key, so no node should try to pop all
+     * elements.
      */
     private static final int SHARE_OF_NODE = 4;
 
@@ -119,7 +120,9 @@ record PopRequest(Request request, Source source, int firstKey, int keysEnd, lon
         return Replies.isError(replies.get(1)) ? Optional.empty() : Optional.of(replies.get(0));
     }
 
-    /** A moved element needs no undo: it is safe in its destination. */
+    /**
+     * An element that was moved to another list needs no undo, since it is not lost with the reply.
+     */
     @Override
     public List<Request> undo(Bytes reply) {
         if (source == Source.MOVED) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Reads the encoded replies of the program. */
+/** Reads RESP-encoded replies. */
 final class Replies {
 
     private static final Set<Bytes> NIL =

@@ -53,8 +53,8 @@ record StreamRequest(StreamRead read) implements BlockingRequest {
     }
 
     /**
-     * Doubles the size of each round, since the probe reports only whether there are entries, not
-     * how many.
+     * Retries twice as many waiters as in the previous round, since the {@link #probe} reports only
+     * whether there are entries, not how many.
      */
     @Override
     public int turns(long found, int lastTurns) {

@@ -33,7 +33,7 @@ public final class Waiter {
 
     /** What a waiter is doing. */
     enum State {
-        /** A probe or an attempt is under way. */
+        /** The request, or its read-only {@link BlockingRequest#probe}, is being executed. */
         TRYING,
         IDLE,
         DONE
@@ -48,20 +48,23 @@ public final class Waiter {
     boolean hasWaited;
 
     /**
-     * Whether a probe has found elements, and the request has not been tried on all its keys since
-     * then.
+     * Whether a read-only probe ({@link BlockingRequest#probe}) has found elements, and the request
+     * has not been tried on all its keys since then.
      */
     boolean isOwedAttempt;
 
-    /** The line in whose current round this waiter is being retried; null if it is in no round. */
+    /**
+     * The queue of waiters ({@link Line}) whose current round of retries includes this waiter; null
+     * if there is none.
+     */
     @Nullable Line turn;
 
     @Nullable DetachedJobs attempt;
     @Nullable Future<?> timer;
 
     /**
-     * The action that ends the wait, if a timeout or an interrupt came during an attempt. It runs
-     * only if that attempt finds nothing.
+     * The action that ends the wait, if a timeout or an interrupt came while the request was being
+     * tried. It runs only if that attempt finds nothing.
      */
     @Nullable Runnable ending;
 
@@ -79,8 +82,8 @@ public final class Waiter {
     }
 
     /**
-     * Ends this waiter's part in a round, and returns the round's line; null if the waiter was not
-     * in a round.
+     * Ends this waiter's part in a round of retries, and returns the {@link Line} (queue of
+     * waiters) that runs the round; null if the waiter was in no round.
      */
     @Nullable Line endTurn() {
         Line line = turn;

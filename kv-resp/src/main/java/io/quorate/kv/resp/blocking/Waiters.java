@@ -26,9 +26,9 @@ import java.util.function.Consumer;
  * Runs the blocking requests of a node. Any thread may call its public methods, except those of
  * {@link EventConsumer}.
  *
- * <p>A waiter joins its {@link Line}s before its first attempt, so it cannot miss an event. It
- * usually begins with a probe, which is a read, so that clients that poll an empty key write
- * nothing to the log.
+ * <p>A waiter joins the queue ({@link Line}) of each of its keys before its first attempt, so it
+ * cannot miss an event. It usually begins with a probe, a read that checks for elements, so that
+ * clients that poll an empty key write nothing to the log.
  */
 public final class Waiters implements EventConsumer {
 
@@ -53,10 +53,10 @@ public final class Waiters implements EventConsumer {
     }
 
     /**
-     * Starts a request.
+     * Starts a blocking request.
      *
-     * @param expectsData whether the request is likely to find elements, so that the probe can be
-     *     skipped
+     * @param expectsData whether the request is likely to find elements, so that it need not first
+     *     check for them with a read
      */
     public void begin(Waiter waiter, boolean expectsData) {
         execute(
@@ -78,7 +78,10 @@ public final class Waiters implements EventConsumer {
                 });
     }
 
-    /** Ends a wait with a reply, unless an attempt that is under way finds something. */
+    /**
+     * Ends a wait with {@code reply}. If an attempt of the waiter is in flight and finds elements,
+     * the client gets those instead.
+     */
     public void interrupt(Waiter waiter, Bytes reply) {
         execute(() -> end(waiter, () -> answer(waiter, reply)));
     }
@@ -89,14 +92,17 @@ public final class Waiters implements EventConsumer {
     }
 
     /**
-     * Removes a waiter whose client has disconnected. If a running attempt pops elements, they are
-     * put back.
+     * Removes a waiter whose client has disconnected. If a pop for that waiter is still in flight,
+     * the elements that it takes are put back.
      */
     public void cancel(Waiter waiter) {
         execute(() -> remove(waiter));
     }
 
-    /** Succeeds once no pop is under way, and nothing is left to put back. */
+    /**
+     * Succeeds once no pop is in flight, and no elements that were popped for a disconnected client
+     * are left to put back.
+     */
     public Future<?> whenIdle() {
         Promise<Boolean> idle = loop.newPromise();
         execute(() -> completeIfIdle(idle));
@@ -229,8 +235,9 @@ public final class Waiters implements EventConsumer {
     }
 
     /**
-     * Ends the waiter's part in a round, if it is in one. The replies to its attempt and to the
-     * probe that followed determine the size of the line's next round.
+     * Ends the waiter's turn in a {@link Line}'s round of retries, if it has one. The reply to its
+     * attempt and {@code probed}, the reply to the read of the key that followed, determine how
+     * many waiters retry in the next round.
      */
     private static void endTurn(Waiter waiter, Bytes reply, Bytes probed) {
         Line line = waiter.endTurn();
@@ -249,8 +256,8 @@ public final class Waiters implements EventConsumer {
     }
 
     /**
-     * Ends the waiter's part in a round without a result. The key may still have elements, so
-     * another round becomes due.
+     * Ends the waiter's turn in a {@link Line}'s round of retries, when its attempt gave no result.
+     * The key may still have elements, so another round becomes due.
      */
     private static void passTurn(Waiter waiter) {
         Line line = waiter.endTurn();
@@ -284,7 +291,7 @@ public final class Waiters implements EventConsumer {
 
     /**
      * Handles a refused attempt. A client that is already blocked keeps waiting during an outage.
-     * This is no busy loop, since each refusal comes only after a timeout.
+     * Its retries do not spin, since each refusal comes only after a timeout.
      */
     private void onRefused(Waiter waiter, RespError error) {
         if (waiter.state == Waiter.State.DONE) {
@@ -313,8 +320,8 @@ public final class Waiters implements EventConsumer {
     }
 
     /**
-     * Ends the wait with nil. If a probe has found elements, the request first gets one more
-     * attempt.
+     * Ends the wait with nil. If an earlier read of its keys has found elements, the request first
+     * gets one more attempt.
      */
     private void timeOut(Waiter waiter) {
         if (waiter.state == Waiter.State.IDLE && waiter.isOwedAttempt) {

@@ -198,7 +198,7 @@ public final class Client {
         return transaction.isOpen();
     }
 
-    /** Safe to call from any thread. */
+    /** Whether the client has subscriptions. Safe to call from any thread. */
     public boolean isSubscribed() {
         return subscriber != null && subscriber.isSubscribed();
     }
@@ -210,7 +210,10 @@ public final class Client {
         blocked = null;
     }
 
-    /** Closes the connection if the client is blocked. A running attempt finishes first. */
+    /**
+     * Closes the connection if the client waits in a blocking command. If that command is being
+     * tried, the attempt finishes first.
+     */
     public void dismissIfBlocked() {
         blockedCall().ifPresent(BlockedCall::dismiss);
     }
@@ -249,7 +252,7 @@ public final class Client {
         return leaderNotices;
     }
 
-    /** Safe to call from any thread. */
+    /** The blocking command that the client waits in, if any. Safe to call from any thread. */
     Optional<BlockedCall> blockedCall() {
         return Optional.ofNullable(blocked);
     }

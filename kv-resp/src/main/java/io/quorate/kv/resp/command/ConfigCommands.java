@@ -55,9 +55,9 @@ final class ConfigCommands {
     }
 
     /**
-     * CONFIG GET. While the program's version is too old to store settings, each setting has its
-     * initial value. A node without a leader omits the stored settings from {@code CONFIG GET *},
-     * so that monitoring tools do not have to wait.
+     * CONFIG GET. While the cluster runs a version of the RESP program that cannot store settings,
+     * each setting has its initial value. A node without a leader omits the stored settings from
+     * {@code CONFIG GET *}, so that monitoring tools do not have to wait.
      */
     private record GetCommand(String name, int arity, Optional<KvRole> role)
             implements ClientCommand.Queueable {
@@ -101,7 +101,7 @@ final class ConfigCommands {
                         }));
     }
 
-    /** The parameters that this node can report without calling the program. */
+    /** The parameters that this node can report without reading the replicated state. */
     private static Map<String, String> ofNode(Client client) {
         Server server = client.server();
         Map<String, String> all = new TreeMap<>(FIXED);

@@ -33,7 +33,9 @@ final class ConnectionCommands {
                 local("time", 1, ConnectionCommands::time));
     }
 
-    /** The password is a token, which identifies the user; the user name is ignored. */
+    /**
+     * Handles AUTH. The password is a token, which identifies the user; the user name is ignored.
+     */
     private static Job auth(Client client, Request request) {
         client.transaction().requireClosed();
         if (request.size() > 3) {

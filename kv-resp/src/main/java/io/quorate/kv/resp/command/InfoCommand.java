@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * INFO. Only the Keyspace section needs the program; that section is omitted if this node is not
- * serving.
+ * The command INFO. Only its Keyspace section needs a call of the RESP program; that section is
+ * omitted if this node is not serving.
  */
 final class InfoCommand implements ClientCommand.Queueable {
 

@@ -11,8 +11,9 @@ import java.util.function.UnaryOperator;
 /**
  * How one request runs, by itself or in a transaction.
  *
- * @param access how it accesses the data; empty if it does not call the program
- * @param version the first version of the program that can run it
+ * @param access how the request accesses the data; empty if it does not call the {@code resp}
+ *     program
+ * @param version the first version of the program that can run the request
  * @param isLocal whether {@code finish} reads or changes the state of the connection or the node
  * @param finish builds the client's reply from the program's reply
  */

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 final class SentinelCommands {
 
     /**
-     * Listed in addition to the cluster's name, for clients that search the list for this default
-     * name.
+     * The customary service name. It is listed in addition to the cluster's name, for clients that
+     * search the list of masters for it.
      */
     private static final String USUAL_NAME = "mymaster";
 

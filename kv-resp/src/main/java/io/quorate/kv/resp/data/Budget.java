@@ -41,7 +41,7 @@ public interface Budget {
     /** Charges for a key that a scan has returned. */
     void scanned(Keyspace.Item item);
 
-    /** Counts the reply of one command. */
+    /** Counts the finished reply of one command against the limit on the size of replies. */
     void replied(long bytes);
 
     /** Throws if a reply that is still being built has become too large. */

@@ -26,7 +26,7 @@ final class CachedTable {
     private final ProgramTable table;
     private Map<Bytes, Slot> slots = new HashMap<>();
 
-    /** The changed slots, in the order of their first change. */
+    /** The changed cache entries, in the order of their first change. */
     private final List<Slot> dirty = new ArrayList<>();
 
     CachedTable(ProgramTable table) {

@@ -4,10 +4,13 @@ import io.quorate.kv.resp.wire.Command;
 import io.quorate.kv.resp.wire.Reply;
 import io.quorate.kv.resp.wire.Request;
 
-/** A command that the program runs. */
+/** A command that runs in the state machine, as part of the {@code resp} program. */
 public final class DataCommand implements Command {
 
-    /** Executes a command. It may throw a {@link RespError} only before it has changed anything. */
+    /**
+     * Executes a command. A handler may throw a {@link RespError} only before it has changed
+     * anything.
+     */
     public interface Handler {
         void run(Database db, Request request, Reply reply);
     }

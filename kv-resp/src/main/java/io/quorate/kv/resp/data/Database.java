@@ -372,7 +372,7 @@ public final class Database {
         return existed;
     }
 
-    /** Removes an entry, but not its pages. */
+    /** Removes a key's entry, but not the stored pages of its collection. */
     private void remove(Entry old) {
         budget().changed(0);
         table.delete(old.key());

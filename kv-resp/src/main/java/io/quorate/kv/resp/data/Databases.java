@@ -95,7 +95,7 @@ public final class Databases {
         return commands;
     }
 
-    /** The running version of the program. */
+    /** The version of the RESP program that is executing this call. */
     public int version() {
         return version;
     }

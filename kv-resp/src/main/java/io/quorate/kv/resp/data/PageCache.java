@@ -57,7 +57,10 @@ final class PageCache {
         }
     }
 
-    /** Records that a page is new or has changed. The write is charged only at the first change. */
+    /**
+     * Records that a page is new or has changed. The budget is charged for writing the page only
+     * when it becomes dirty.
+     */
     void changed(long tree, long number, Page page) {
         Address address = new Address(tree, number);
         if (dirty.put(address, page) == null) {

@@ -50,8 +50,8 @@ final class PageStore {
     private static final long SWEEP_DELAY_MILLIS = 100;
 
     /**
-     * The most sweeps that run in one wake-up of the program, and (below) the most rows that each
-     * sweep deletes in it.
+     * The most sweeps that run in one wake-up of the program. Each of them deletes at most {@link
+     * #ROWS_OF_SWEEP} rows in that wake-up.
      */
     private static final int SWEEPS_OF_STEP = 32;
 
@@ -189,7 +189,10 @@ final class PageStore {
         return found;
     }
 
-    /** The key prefix of a table's owner rows since its last flush. */
+    /**
+     * The key prefix of the owner rows (one for each tree that {@code table} owns) that were
+     * written since the table was last flushed, as by FLUSHDB.
+     */
     private Bytes owners(int table) {
         return key(OWNER, table, number(flushIdKey(table)));
     }

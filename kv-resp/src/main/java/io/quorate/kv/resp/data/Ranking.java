@@ -68,7 +68,7 @@ public final class Ranking<T> {
         return elements.size();
     }
 
-    /** The first elements, in order. */
+    /** Sorts the elements, and returns the first {@code kept} of them. */
     public List<T> sorted() {
         // Charges an upper bound, since the actual number of comparisons may differ between
         // versions of Java.

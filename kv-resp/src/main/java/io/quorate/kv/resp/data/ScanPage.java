@@ -119,7 +119,8 @@ public final class ScanPage {
      * Adds the next members of a tree, in which the key of a member is {@code prefix} followed by
      * {@link Entry#storageKey(Bytes)}.
      *
-     * @param shown converts the value of a cell to what follows the member; null for nothing
+     * @param shown converts a member's stored value to the element that follows the member in the
+     *     reply; it returns null if no element follows
      */
     public void addFrom(Tree tree, Bytes prefix, Function<Bytes, @Nullable Bytes> shown) {
         if (isPastEnd()) {

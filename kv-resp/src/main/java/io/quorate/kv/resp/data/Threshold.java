@@ -36,7 +36,7 @@ public enum Threshold {
         return all.meta().get(Bytes.utf8(row)).map(item -> item.value().getLong(0)).orElse(initial);
     }
 
-    /** The value must not be negative. */
+    /** Stores a new value for this setting. The value must not be negative. */
     public void set(Databases all, long value) {
         all.meta()
                 .put(

@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.stream.LongStream;
 
-/** The end of a payload: the version of the RDB format, and a CRC-64 of all that precedes it. */
+/**
+ * The end of a DUMP payload: the version of the RDB format, and a CRC-64 of all that precedes it.
+ */
 public final class Footer {
 
     public static final int BYTES = Short.BYTES + Long.BYTES;
@@ -23,7 +25,7 @@ public final class Footer {
 
     private Footer() {}
 
-    /** Turns an encoded value into a payload. */
+    /** Appends the footer to an encoded value, which gives a payload for DUMP. */
     public static Bytes append(Bytes value) {
         byte[] payload = new byte[value.size() + BYTES];
         ByteBuffer out = ByteBuffer.wrap(payload).order(ByteOrder.LITTLE_ENDIAN);

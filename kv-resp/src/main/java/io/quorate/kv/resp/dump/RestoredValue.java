@@ -124,7 +124,7 @@ final class RestoredValue implements ValueVisitor {
         stream = whole;
     }
 
-    /** Replaces the key by this value. */
+    /** Stores this value under the key, replacing any previous value. */
     void store(long deadline) {
         if (type == Type.STRING) {
             db.put(key, strings.get(0), deadline);

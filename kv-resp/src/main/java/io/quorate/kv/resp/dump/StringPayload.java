@@ -8,7 +8,10 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
 
-/** The payload of a string, which is all that versions 1 and 2 of the program dump and restore. */
+/**
+ * The DUMP payload of a string. Versions 1 and 2 of the {@code resp} program dump and restore no
+ * other type.
+ */
 public final class StringPayload {
 
     private StringPayload() {}
@@ -19,7 +22,8 @@ public final class StringPayload {
     }
 
     /**
-     * Decodes a payload as those versions do, with the same errors in the same order.
+     * Decodes a payload as versions 1 and 2 of the {@code resp} program do, with the same errors in
+     * the same order.
      *
      * @param sizeCheck receives the uncompressed size before it is allocated, and may throw
      */

@@ -16,6 +16,6 @@ public interface ValueVisitor {
 
     default void item(StreamContents.Item item) {}
 
-    /** Receives everything of a stream except its items, which were passed before. */
+    /** Receives a stream's state other than its items, which were passed before. */
     default void streamState(StreamContents state) {}
 }

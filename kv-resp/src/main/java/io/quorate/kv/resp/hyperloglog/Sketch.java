@@ -129,7 +129,10 @@ record Sketch(Bytes value) {
         }
     }
 
-    /** Writes the runs, and returns whether they fit into the sparse encoding. */
+    /**
+     * Writes the registers in the sparse (run-length) encoding, and returns whether they fit into
+     * it.
+     */
     private static boolean putSparse(Registers registers, ByteBuffer out) {
         int index = 0;
         while (index < Registers.COUNT) {

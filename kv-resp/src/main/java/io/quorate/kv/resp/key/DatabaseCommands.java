@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The commands on entire databases, and the parts of INFO and WATCH that run in the program. INFO
- * and WATCH return raw bytes for the front end, not RESP replies.
+ * The commands on entire databases, and the parts of INFO and WATCH that run in the {@code resp}
+ * program. INFO and WATCH return raw bytes for the front end, not RESP replies.
  */
 public final class DatabaseCommands {
 

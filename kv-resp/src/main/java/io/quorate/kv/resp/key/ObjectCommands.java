@@ -16,12 +16,12 @@ public final class ObjectCommands {
 
     private static final int SAMPLES_DEFAULT = 5;
 
-    /** The size of the two length fields that precede a cell. */
+    /** The size of the two length fields before each cell (element) of a stored collection. */
     private static final int CELL_HEADER_BYTES = 2;
 
     private ObjectCommands() {}
 
-    /** The commands of the first version of the program. */
+    /** The commands that version 1 of the Redis program already has. */
     static List<DataCommand> original() {
         return List.of(
                 read("object|encoding", 3, ObjectCommands::encoding),

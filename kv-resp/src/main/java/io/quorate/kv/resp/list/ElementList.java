@@ -92,7 +92,7 @@ public final class ElementList {
      * end. Returns how many were removed.
      */
     long remove(End end, long countMax, Bytes unwanted) {
-        // The budget stops the search long before an offset exceeds an int.
+        // The call's work limit stops the search long before an offset overflows an int.
         BitSet offsets = new BitSet();
         long[] count = {0};
         search(

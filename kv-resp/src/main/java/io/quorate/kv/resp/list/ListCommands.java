@@ -63,8 +63,8 @@ public final class ListCommands {
     }
 
     /**
-     * Parses {@code key start stop}. Unlike with strings, a stop before the first element selects
-     * nothing.
+     * Parses {@code key start stop}. Unlike in GETRANGE on a string, a stop before the first
+     * element selects nothing.
      */
     private static Span span(Database db, Request request) {
         long start = request.integer(2);

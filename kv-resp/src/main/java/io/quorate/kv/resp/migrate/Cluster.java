@@ -15,7 +15,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
-/** Runs commands in the cluster, by calls of the program. */
+/**
+ * Runs Redis commands in the target cluster of a migration, by calling the program that implements
+ * them.
+ */
 final class Cluster {
 
     /** A call has failed for a reason that is unrelated to its commands, or was interrupted. */
@@ -30,8 +33,8 @@ final class Cluster {
     }
 
     /**
-     * The replies of a unit, each as one line without its line break. A refused unit has a single
-     * error.
+     * The replies to a {@link Unit} (a command or a transaction), each as one line without its line
+     * break. A refused unit has a single error.
      */
     record Replies(List<String> lines) {
 
@@ -93,8 +96,8 @@ final class Cluster {
     }
 
     /**
-     * Runs all units. This may take several calls, since the program may stop after any unit, and
-     * the cluster may refuse a call that is too large.
+     * Runs all {@code units}. This may take several calls of the program, since the program may
+     * stop after any unit, and the cluster may refuse a call that is too large.
      */
     private List<Replies> run(List<Unit> units) {
         List<Replies> replies = new ArrayList<>();

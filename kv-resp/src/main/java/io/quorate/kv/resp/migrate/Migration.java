@@ -14,7 +14,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One run of the command: checks both sides, and copies each database. */
+/**
+ * One run of {@code quorate migrate redis}: checks the source and the target, and copies each
+ * database.
+ */
 final class Migration {
 
     private static final String FAILED = "FAILED";

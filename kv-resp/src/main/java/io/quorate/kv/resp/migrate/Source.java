@@ -111,7 +111,7 @@ final class Source implements Closeable {
         return read();
     }
 
-    /** As {@link #call}, and throws a {@link Refusal} for an error. */
+    /** Sends a request and returns its reply. Throws a {@link Refusal} if the reply is an error. */
     SourceReply require(String command, Object... arguments) throws IOException {
         SourceReply reply = call(command, arguments);
         if (reply.isError()) {

@@ -32,8 +32,8 @@ final class StreamPieces implements ValueVisitor {
     private final NavigableSet<StreamId> awaited = new TreeSet<>();
 
     /**
-     * The placeholders to remove with XDEL. Those before the first real item are removed by
-     * trimming instead.
+     * The ids of the placeholder items, which stand in for deleted pending items, to remove with
+     * XDEL. Those before the first real item are removed by trimming instead.
      */
     private final List<StreamId> placeholders = new ArrayList<>();
 
@@ -46,7 +46,8 @@ final class StreamPieces implements ValueVisitor {
 
     static void send(ByteBuffer value, Bytes key, Consumer<Request> out) {
         StreamPieces pieces = new StreamPieces(key, out);
-        // The groups follow the items, so the value is read twice.
+        // In the dump, the consumer groups come after the items, but their pending ids are needed
+        // first. So the value is read twice.
         Pieces.read(
                 value,
                 new ValueVisitor() {

@@ -5,8 +5,9 @@ import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.data.Budget;
 
 /**
- * The budget of {@link RespVersion#V1}. All units of a call share it. It counts only the work that
- * the commands charge, not the store's internal work, such as skipping expired keys.
+ * The work limit of a call in {@link RespVersion#V1}. All {@link Unit}s of the call share it. It
+ * counts only the work that the commands charge, not the store's internal work, such as skipping
+ * expired keys.
  */
 final class CallBudget implements Budget {
 

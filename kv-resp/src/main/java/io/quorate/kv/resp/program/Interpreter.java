@@ -5,7 +5,7 @@ import io.quorate.kv.resp.data.Databases;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Executes units on the databases of one call. */
+/** Executes each {@link Unit} (a command or transaction) of one program call on the databases. */
 record Interpreter(Databases databases) {
 
     UnitResult run(Unit unit) {
@@ -31,7 +31,7 @@ record Interpreter(Databases databases) {
                 : databases.get(watch.database()).stamp(watch.key()).equals(watch.stamp());
     }
 
-    /** Writes back the cached changes, after the last unit. */
+    /** Writes the cached changes back to the tables, after the last {@link Unit} of the call. */
     void writeBack() {
         databases.writeBack();
     }

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Runs the units of one call so that a unit that exceeds a limit affects no other.
+ * Runs the {@link Unit}s (single commands or transactions) of one program call so that a unit that
+ * exceeds a limit affects no other.
  *
  * <p>Units rarely exceed a limit, so there is no savepoint before each unit. When one does, all
  * changes of the call are discarded, and the units before it run again. The rerun is cheap: had
@@ -30,7 +31,7 @@ final class IsolatedUnits {
     private final Fields in;
     private final long seed;
 
-    /** The units that have begun, and the results of those that have ended. */
+    /** The units that have begun. {@link #results} holds the results of those that have ended. */
     private final List<Unit> units = new ArrayList<>();
 
     private final List<UnitResult> results = new ArrayList<>();

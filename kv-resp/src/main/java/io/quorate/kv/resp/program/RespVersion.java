@@ -44,7 +44,8 @@ import java.util.stream.Stream;
 enum RespVersion {
 
     /**
-     * Strings, counters, bits, keys and expiry. A unit that exceeds a limit fails the entire call.
+     * Strings, counters, bits, keys and expiry. If one command or transaction exceeds a limit, the
+     * entire program call fails.
      */
     V1 {
         @Override
@@ -80,8 +81,8 @@ enum RespVersion {
     },
 
     /**
-     * Also charges the store's internal work. A unit that exceeds a limit is refused without
-     * failing the other units of the call.
+     * Also counts the store's internal work towards the work limit. A command or transaction that
+     * exceeds a limit is refused without failing the others of the same program call.
      */
     V2,
 
@@ -129,7 +130,10 @@ enum RespVersion {
                 .toList();
     }
 
-    /** Runs the first of the encoded units, and as many more as the budget allows. */
+    /**
+     * Runs the first encoded {@link Unit} (a command or transaction), and as many more as the
+     * call's work budget allows.
+     */
     List<UnitResult> run(ProgramContext context, CommandTable<DataCommand> commands, Bytes units) {
         return new IsolatedUnits(context, number(), commands, units).run();
     }

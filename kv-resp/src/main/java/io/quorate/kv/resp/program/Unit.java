@@ -52,9 +52,9 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
     }
 
     /**
-     * Whether this unit has the marker of {@link #needing}. If so, a result {@code WATCH_FAILED}
-     * without replies means that the version is too old, and one with an empty reply means that a
-     * watched key has changed.
+     * Whether {@link #needing} has marked this unit with a minimum version of the program. If so, a
+     * result {@code WATCH_FAILED} without replies means that the program's version is too old, and
+     * one with an empty reply means that a watched key has changed.
      */
     public boolean needsVersion() {
         return !watches.isEmpty() && watches.get(0).isVersion();

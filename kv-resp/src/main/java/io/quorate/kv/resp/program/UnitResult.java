@@ -15,7 +15,10 @@ public record UnitResult(Kind kind, List<Bytes> replies) {
     /** The encoded size of a result without replies. */
     static final int HEADER_BYTES = 1 + Integer.BYTES;
 
-    /** The outcome of a unit. Only a unit that {@link #RAN} has changed anything. */
+    /**
+     * The outcome of a {@link Unit}: one Redis command or transaction. Only a unit that {@link
+     * #RAN} has changed anything.
+     */
     public enum Kind {
         /** A watched key had changed. */
         WATCH_FAILED,

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The commands on Lua scripts. The plain table {@code scripts} maps the SHA-1 of each known script,
- * in 40 lower-case digits, to its text.
+ * The commands on Lua scripts. The {@code PlainTable} named {@code scripts} maps the SHA-1 of each
+ * known script, in 40 lower-case hexadecimal digits, to its text.
  */
 public final class ScriptCommands {
 

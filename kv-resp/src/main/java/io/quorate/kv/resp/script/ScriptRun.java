@@ -21,8 +21,9 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ScriptRun {
 
     /**
-     * Only one read-only script at a time may use more memory than this. Queries run on several
-     * threads, and the heap that scripts need should not grow with their number.
+     * Only one read-only script at a time may use more memory than this. Such scripts run on
+     * several threads, and the total heap that they need should not grow with the number of
+     * threads.
      */
     private static final long SMALL_BYTES_MAX = 2 << 20;
 

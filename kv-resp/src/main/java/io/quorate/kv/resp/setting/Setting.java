@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A parameter of CONFIG that the program stores. */
+/** A parameter of the command CONFIG that is stored in the replicated state. */
 public sealed interface Setting permits EventsSetting, ThresholdSetting {
 
     static Setting keyspaceEvents() {

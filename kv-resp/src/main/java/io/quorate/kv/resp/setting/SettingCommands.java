@@ -51,8 +51,8 @@ public final class SettingCommands {
     }
 
     /**
-     * Stores the parameters that are a {@link Setting}. It skips the others, which the front end
-     * has validated, and sets afterwards.
+     * Runs CONFIG SET for the parameters that are a {@link Setting}. It skips all other parameters:
+     * the front end has validated those, and sets them afterwards.
      */
     private static void set(Database db, Request request, Reply reply) {
         Map<Setting, String> values = new LinkedHashMap<>();

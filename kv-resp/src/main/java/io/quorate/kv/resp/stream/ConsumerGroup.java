@@ -67,7 +67,10 @@ final class ConsumerGroup {
         return group;
     }
 
-    /** As {@link #required}, for a subcommand on an existing stream. */
+    /**
+     * Returns the group that an XGROUP or XINFO subcommand names, in an existing stream. Throws if
+     * there is no such group.
+     */
     static ConsumerGroup requiredBySubcommand(StoredStream stream, Request request) {
         ConsumerGroup group = stream.group(request.get(3));
         if (group == null) {

@@ -49,7 +49,7 @@ final class GroupCommands {
                 write("xgroup|delconsumer", 5, GroupCommands::deleteConsumer));
     }
 
-    /** The error for the options of a subcommand of XGROUP or XINFO. */
+    /** The error for invalid options of a subcommand of XGROUP or XINFO. */
     static RespError badSubcommand(Request request) {
         return new RespError(
                 "ERR unknown subcommand or wrong number of arguments for '"

@@ -27,7 +27,7 @@ final class IdSyntax {
         return arguments.stream().map(IdSyntax::id).toList();
     }
 
-    /** Parses {@code millis-*} to its first part; empty for any other form. */
+    /** Parses {@code millis-*}, and returns the milliseconds; empty for any other form. */
     static OptionalLong millisOfOpenId(Bytes argument) {
         String text = text(argument);
         return text.endsWith("-*") && text.indexOf('-') == text.length() - 2
@@ -40,7 +40,10 @@ final class IdSyntax {
         return idOrExtreme(argument, 0);
     }
 
-    /** Parses the start of a range to its first id. A leading {@code (} excludes the given id. */
+    /**
+     * Parses the start of a range, and returns the first id that the range includes. A leading
+     * {@code (} excludes the given id.
+     */
     static StreamId start(Bytes argument) {
         StreamId id = bound(argument, 0);
         if (isExclusive(argument) && id.equals(StreamId.MAX)) {
@@ -49,7 +52,7 @@ final class IdSyntax {
         return isExclusive(argument) ? id.next() : id;
     }
 
-    /** Parses the end of a range to its last id. */
+    /** Parses the end of a range, and returns the last id that the range includes. */
     static StreamId end(Bytes argument) {
         StreamId id = bound(argument, StreamId.MAX.sequence());
         if (isExclusive(argument) && id.equals(StreamId.MIN)) {

@@ -3,7 +3,7 @@ package io.quorate.kv.resp.stream;
 import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;
 
-/** An entry that a group has delivered, and that no consumer has acknowledged. */
+/** An entry that a consumer group has delivered, and that no consumer has acknowledged. */
 record PendingEntry(StreamId id, Bytes consumer, long deliveredMillis, long deliveries) {
 
     private static final int NUMBERS_BYTES = 2 * Long.BYTES;

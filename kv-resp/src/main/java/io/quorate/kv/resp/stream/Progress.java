@@ -11,7 +11,7 @@ record Progress(Header header, long length, StreamId firstId) {
 
     static final long UNKNOWN = -1;
 
-    /** The position of a group after it has read the next entry. */
+    /** The position of a consumer group after it has read the next entry. */
     ConsumerGroup.Position afterReading(ConsumerGroup.Position before, StreamId id) {
         long read = before.entriesRead();
         if (read != UNKNOWN && !hasGapFrom(id)) {
@@ -20,7 +20,7 @@ record Progress(Header header, long length, StreamId firstId) {
         return new ConsumerGroup.Position(id, header.entriesAdded() == 0 ? read : addedUpTo(id));
     }
 
-    /** The number of entries that a group has yet to read; empty if it is unknown. */
+    /** The number of entries that a consumer group has yet to read; empty if it is unknown. */
     OptionalLong lag(ConsumerGroup.Position position) {
         if (header.entriesAdded() == 0) {
             return OptionalLong.of(0);
@@ -52,7 +52,7 @@ record Progress(Header header, long length, StreamId firstId) {
         return added - length + (id.equals(firstId) ? 1 : 0);
     }
 
-    /** Whether XDEL has deleted an entry that was newer than the first one. */
+    /** Whether XDEL has deleted an entry that was newer than the stream's first entry. */
     private boolean hasGap() {
         return length > 0 && !firstId.isAfter(header.maxDeletedId());
     }

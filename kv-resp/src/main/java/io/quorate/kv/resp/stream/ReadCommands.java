@@ -22,7 +22,10 @@ final class ReadCommands {
      */
     private static final int FULL_BYTES = 4 << 20;
 
-    /** The id that stands for {@code >}. */
+    /**
+     * The id that stands for {@code >}, with which XREADGROUP requests the entries that were never
+     * delivered.
+     */
     private static final StreamId UNDELIVERED = StreamId.MAX;
 
     /** One stream of a request, and the id after which it is read. */
@@ -150,7 +153,8 @@ final class ReadCommands {
         group.touchConsumer(stream, read.consumer());
         Section owned = group.pendingOf(read.consumer());
         Section.Range range = owned.after(after).first(read.count());
-        // Replacing a pending entry of the same consumer moves no cell, so the indexes stay valid.
+        // The loop rewrites pending entries, but their consumer stays the same. So no entry moves,
+        // and the indexes stay valid.
         for (long index = range.from(); index < range.to(); index++) {
             StreamId id = owned.idAt(index);
             StreamEntry entry = stream.get(id);

@@ -54,7 +54,7 @@ final class StoredStream {
         return key;
     }
 
-    /** The replicated clock as a Unix time. */
+    /** The cluster's time, in milliseconds since 1970. */
     long nowMillis() {
         return db.nowMillis() - db.timeOffsetMillis();
     }
@@ -111,7 +111,7 @@ final class StoredStream {
         return stored == null ? null : new StreamEntry(id, stored);
     }
 
-    /** Visits entries until the visitor returns false. It must not change the stream. */
+    /** Visits entries until the visitor returns false. The visitor must not change the stream. */
     void forEach(Section.Range range, boolean backward, Predicate<StreamEntry> visitor) {
         tree.forEach(
                 range.from(),

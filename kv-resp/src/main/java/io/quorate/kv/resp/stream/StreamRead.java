@@ -103,8 +103,8 @@ public record StreamRead(
     }
 
     /**
-     * The request that finds what each {@code $} stands for; empty if there is none. It must run in
-     * the same unit as the first try.
+     * The request that finds the id which each {@code $} stands for; empty if there is no {@code $}
+     * to resolve. It must run atomically with the first attempt of this read.
      */
     public Optional<Request> lastIdsRequest() {
         if (group != null || ids().stream().noneMatch(id -> IdSyntax.is(id, '$'))) {
@@ -128,7 +128,10 @@ public record StreamRead(
                         Objects.requireNonNull(group)));
     }
 
-    /** The request for later tries, given the reply to {@link #lastIdsRequest}. */
+    /**
+     * This request with each {@code $} replaced by its id, for retries. The ids come from the reply
+     * to {@link #lastIdsRequest}.
+     */
     public Request startingAfter(Bytes lastIdsReply) {
         // After the array's header, each id has a line with its length and one with its text.
         List<String> lines = Text.of(lastIdsReply).lines().toList();

@@ -78,7 +78,7 @@ final class Trimming {
         return lengthMax >= 0 || minId != null;
     }
 
-    /** Deletes the entries, and returns their number. */
+    /** Deletes the entries that the options select, and returns their number. */
     long apply(StoredStream stream) {
         if (!hasStrategy()) {
             return 0;

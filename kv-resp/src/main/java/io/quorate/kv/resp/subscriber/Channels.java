@@ -68,7 +68,7 @@ public final class Channels {
         return names;
     }
 
-    /** As {@link #names}, for those that match a glob pattern, in order. */
+    /** The subscribed channels or patterns of one kind that match a glob pattern, sorted. */
     public List<Bytes> namesMatching(SubscriptionKind kind, Bytes pattern) {
         return names(kind).stream()
                 .filter(name -> ChannelPattern.matches(pattern, name))

@@ -120,7 +120,7 @@ public final class Subscriber {
         return heldBytes;
     }
 
-    /** Sends a message to this subscriber alone, outside the order of the log. */
+    /** Sends a message to this subscriber alone, without ordering it through the replicated log. */
     public void send(Bytes channel, Bytes payload) {
         output.push(
                 loop.frame(output.isResp3(), SubscriptionKind.CHANNEL, List.of(channel, payload)));

@@ -15,7 +15,10 @@ public enum SubscriptionKind {
         this.prefix = prefix;
     }
 
-    /** This kind's form of {@code subscribe}, {@code unsubscribe} or {@code message}. */
+    /**
+     * Adds this kind's prefix to {@code subscribe}, {@code unsubscribe} or {@code message}, giving
+     * for example {@code psubscribe}.
+     */
     public String word(String plain) {
         return prefix + plain;
     }

@@ -20,7 +20,7 @@ public record Scored(Bytes member, double score) {
      */
     private static final int FRACTION_STEPS = 512;
 
-    /** Collects members, and sorts them by their ranks. */
+    /** Creates an empty collection that sorts members by score, and equal scores by member. */
     static Ranking<Scored> ranking(Budget budget) {
         return new Ranking<>(budget, ORDER, each -> each.member.size(), Long.MAX_VALUE);
     }

@@ -46,7 +46,7 @@ public final class SortedSet {
 
     private static final int COMPACT_BYTES_MAX = 64;
 
-    /** The cost of adding a member, as a multiple of the cost of removing one (roughly). */
+    /** Roughly how many removals of a member cost as much as one addition. */
     private static final int REMOVALS_OF_ADDITION = 2;
 
     /** The memory limit for one batch of removed members, and the overhead of each member in it. */
@@ -65,14 +65,16 @@ public final class SortedSet {
         return new SortedSet(db.tree(key, Type.ZSET));
     }
 
-    /** As {@link #of}, for a command that may create the key. */
+    /**
+     * Opens a key as {@link #of} does, and checks the key's size, since the command may create it.
+     */
     public static SortedSet toFill(Database db, Bytes key) {
         return new SortedSet(db.treeToFill(key, Type.ZSET));
     }
 
     /**
      * Replaces a key of any type with a sorted set of these distinct members, and publishes the
-     * event. If there are no members, the key is deleted.
+     * key-space event {@code event}. If there are no members, the key is deleted.
      */
     public static void store(Database db, Bytes key, List<Scored> members, String event) {
         db.checkSizeLimits(key, 0);
@@ -164,8 +166,8 @@ public final class SortedSet {
     }
 
     /**
-     * Removes the members with these ranks, and publishes the event. Removing all members takes
-     * only one write.
+     * Removes the members with these ranks, and publishes the key-space event {@code event}.
+     * Removing all members takes only one write.
      */
     static void remove(Database db, Bytes key, Ranks ranks, String event) {
         if (ranks.size() == 0) {
@@ -194,8 +196,8 @@ public final class SortedSet {
     }
 
     /**
-     * Removes the members with these ranks. Their {@code m} cells are removed in sorted batches, so
-     * that a batch writes each page once.
+     * Removes the members with these ranks. The cells that index them by hash are removed in sorted
+     * batches, so that a batch writes each page once.
      */
     private void remove(Ranks ranks) {
         for (long left = ranks.size(); left > 0; ) {
