@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.TypedName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -53,6 +54,16 @@ class MainTest {
         assertThat(help.out()).contains("Usage: " + command);
         assertThat(help.out().substring(help.out().indexOf("Example")))
                 .contains("  quorate " + (words.isEmpty() ? "" : words.get(0)));
+    }
+
+    @Test
+    void hintsNameEveryCommandAsTheUserTypesIt() {
+        assertThat(commands().filter(words -> words.size() == 1).map(words -> words.get(0)))
+                .contains("tls", "migrate")
+                .allSatisfy(
+                        name ->
+                                assertThat(TypedName.in("run 'quorate " + name + "'", "./quorate"))
+                                        .isEqualTo("run './quorate " + name + "'"));
     }
 
     @Test

@@ -13,7 +13,7 @@ public final class TypedName {
     private static final Pattern CALL =
             Pattern.compile(
                     "(?<![\\w./-])quorate (?=(bench|cluster|completion|compare|config|demo|down|help"
-                            + "|init|kv|manual|serve|sim|status|token|up|version|wal)\\b)");
+                            + "|init|kv|manual|migrate|serve|sim|status|tls|token|up|version|wal)\\b)");
 
     private TypedName() {}
 
@@ -30,9 +30,14 @@ public final class TypedName {
      * typed, so that they can be copied and run.
      */
     public static String in(String text) {
-        return get().equals(NAME)
+        return in(text, get());
+    }
+
+    /** Like {@link #in(String)}, for a program that was invoked as {@code typed}. */
+    public static String in(String text, String typed) {
+        return typed.equals(NAME)
                 ? text
                 : CALL.matcher(text)
-                        .replaceAll(Matcher.quoteReplacement(ShellWord.of(get()) + " "));
+                        .replaceAll(Matcher.quoteReplacement(ShellWord.of(typed) + " "));
     }
 }
