@@ -82,7 +82,7 @@ final class TokenCommand extends BaseCommand {
         KvToken token = UsageException.ifInvalid(() -> TokenText.make(name));
         String line = UsersText.line(token, role, until(days));
         if (users != null) {
-            requireFile(users);
+            checkPath(users);
         }
         if (tokenFile != null) {
             SecretFiles.write(tokenFile, token.secret() + System.lineSeparator());
@@ -109,7 +109,7 @@ final class TokenCommand extends BaseCommand {
      * Checks the path of the users file before the token is saved or printed, since a token that
      * cannot be listed there would be useless.
      */
-    private static void requireFile(Path users) {
+    private static void checkPath(Path users) {
         if (Files.isDirectory(users)) {
             throw new UsageException(users + " is a folder, and not a file of users");
         }

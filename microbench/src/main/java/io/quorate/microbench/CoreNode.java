@@ -66,7 +66,7 @@ final class CoreNode<M> implements Effects<M> {
     }
 
     /** Sets the listener that is called with every incoming message. */
-    void tell(Consumer<M> listener) {
+    void setListener(Consumer<M> listener) {
         messageListener = listener;
     }
 

@@ -98,9 +98,9 @@ final class CoreTrio<M> {
     /** The largest message that the second node received while these commands were decided. */
     M largestMessage(int count, Bytes command, Parts<M> parts) {
         List<M> seen = new ArrayList<>();
-        nodes.get(1).tell(seen::add);
+        nodes.get(1).setListener(seen::add);
         decide(count, command);
-        nodes.get(1).tell(message -> {});
+        nodes.get(1).setListener(message -> {});
         M largest = seen.get(0);
         for (M message : seen) {
             if (parts.codec().encode(message).size() > parts.codec().encode(largest).size()) {

@@ -35,7 +35,7 @@ final class Broadcast {
      * Forces the commit position to be announced again. Called when a configuration takes effect,
      * since its new members have not received that position.
      */
-    void begin() {
+    void announceAgain() {
         announced = -1;
     }
 

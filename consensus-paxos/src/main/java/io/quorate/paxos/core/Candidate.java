@@ -73,7 +73,7 @@ final class Candidate {
      * How many times the missing values were requested again. This count selects which of the nodes
      * that have a value is asked, so that each retry goes to the next node.
      */
-    private int fetchTicks;
+    private int fetchRetries;
 
     /**
      * Where the next search for missing values starts. At the last search, no value below this slot
@@ -290,7 +290,7 @@ final class Candidate {
      * have not replied.
      */
     void changeHolders() {
-        fetchTicks++;
+        fetchRetries++;
     }
 
     /** The next values that have to be fetched, grouped by a node that has them. */
@@ -299,7 +299,7 @@ final class Candidate {
         int count = 0;
         for (Best best : reported.tailMap(Math.max(searchFrom, base + 1)).values()) {
             if (valueOf(best.report.slot(), acceptor) == null) {
-                NodeId holder = best.holders.get(fetchTicks % best.holders.size());
+                NodeId holder = best.holders.get(fetchRetries % best.holders.size());
                 missing.computeIfAbsent(holder, id -> new ArrayList<>())
                         .add(new Wanted(best.report.slot(), best.report.ballot()));
                 if (++count == PaxosConfig.REPORTS_MAX) {

@@ -86,7 +86,7 @@ final class CatchUp {
             dropSlotsNoLongerKept(effects);
         }
         List<NodeId> others = configurations.others(self);
-        if (!lacks(learner.firstMissing()) || others.isEmpty()) {
+        if (!shouldRequest(learner.firstMissing()) || others.isEmpty()) {
             quietTicks = 0;
             remindOrigin(effects);
         } else if (++quietTicks > REQUEST_DELAY_TICKS) {
@@ -108,14 +108,14 @@ final class CatchUp {
     }
 
     boolean isInProgress() {
-        return origin.peer().isPresent() || lacks(learner.firstMissing());
+        return origin.peer().isPresent() || shouldRequest(learner.firstMissing());
     }
 
     /**
      * Whether to request the slots from {@code first} on. This node requests none while it installs
      * a snapshot, or while its backlog is too large.
      */
-    private boolean lacks(long first) {
+    private boolean shouldRequest(long first) {
         boolean hasCapacity = !acceptor.isFull() || first == learner.decided() + 1;
         return first <= learner.known()
                 && !origin.isInstalling()
@@ -126,7 +126,7 @@ final class CatchUp {
     private void requestMissing(NodeId peer, Effects<PaxosMessage> effects) {
         long first = learner.firstMissing();
         quietTicks = 0;
-        if (lacks(first)) {
+        if (shouldRequest(first)) {
             effects.send(peer, new Learn(first, learner.gapEnd(first)));
         }
     }
@@ -134,7 +134,7 @@ final class CatchUp {
     void onLearned(NodeId from, Learned learned, Effects<PaxosMessage> effects) {
         configurations.registerMembers(learned.items(), effects);
         learner.observeDecided(learned.decided());
-        if (!learned.items().isEmpty() || !lacks(learner.firstMissing())) {
+        if (!learned.items().isEmpty() || !shouldRequest(learner.firstMissing())) {
             origin.onLearned(from);
         }
         boolean anyNew = acceptor.learn(learned.items(), learner.decided(), effects);

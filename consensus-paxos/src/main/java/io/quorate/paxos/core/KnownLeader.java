@@ -76,10 +76,7 @@ final class KnownLeader {
         own = started;
     }
 
-    /**
-     * Forgets a leader that has timed out. Its replies to earlier read index requests may still
-     * arrive.
-     */
+    /** Forgets the leader, because it has been silent for an election timeout. */
     void forget() {
         id = Optional.empty();
     }

@@ -124,7 +124,7 @@ final class Leadership {
         next = null;
         floor = won.base();
         flights.begin(floor, quorums);
-        broadcast.begin();
+        broadcast.announceAgain();
         nextSlot = floor + 1;
         barrier = 0;
         peers.add(configuration.members(), now);

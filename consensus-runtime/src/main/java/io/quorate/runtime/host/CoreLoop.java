@@ -160,7 +160,7 @@ final class CoreLoop<M> implements Loop<M> {
         core.start(applied, effects);
         core.checkInvariants();
         board.running();
-        effects.startsWith(
+        effects.prependEvent(
                 EngineEvent.Kind.STARTED, core.status().decided(), "recovered up to " + applied);
         flush();
         ticks.begin();

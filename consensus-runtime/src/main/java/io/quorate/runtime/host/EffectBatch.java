@@ -234,7 +234,7 @@ final class EffectBatch<M> implements Effects<M> {
     }
 
     /** Adds an event that is reported before those that the core has emitted in this batch. */
-    void startsWith(EngineEvent.Kind kind, long position, String detail) {
+    void prependEvent(EngineEvent.Kind kind, long position, String detail) {
         events.add(0, new Event(kind, position, detail));
     }
 }

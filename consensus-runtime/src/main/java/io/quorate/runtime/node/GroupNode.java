@@ -372,7 +372,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 count(groups, HostedGroup::isAsleep),
                 count(all, status -> status.failure().isPresent()),
                 node.budget().requests().usedBytes(),
-                node.storage().segmentBytes(),
+                node.storage().logBytes(),
                 node.storage().batches(),
                 Optional.ofNullable(failure));
     }

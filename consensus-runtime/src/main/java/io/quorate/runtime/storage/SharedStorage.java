@@ -226,7 +226,7 @@ public final class SharedStorage implements AutoCloseable {
     }
 
     /** The size of the segments that hold records. */
-    public long segmentBytes() {
+    public long logBytes() {
         SegmentFiles.Range range = wal.files().range();
         return (range.active() - range.first() + 1) * wal.files().segmentBytes();
     }

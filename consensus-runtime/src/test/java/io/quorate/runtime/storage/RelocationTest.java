@@ -48,7 +48,7 @@ class RelocationTest {
         fillSegments(busy);
 
         assertThat(quiet.read(2)).isEqualTo(SMALL);
-        assertThat(storage.segmentBytes()).isLessThanOrEqualTo(3 * (16 << 10));
+        assertThat(storage.logBytes()).isLessThanOrEqualTo(3 * (16 << 10));
     }
 
     @Test
@@ -73,7 +73,7 @@ class RelocationTest {
             fillSegments(busy);
         }
         assertThat(kept.read(1)).isEqualTo(LARGE);
-        return storage.segmentBytes();
+        return storage.logBytes();
     }
 
     private void fillSegments(ReplicaLog log) {

@@ -31,7 +31,7 @@ final class DatabaseLoader implements KvContents.Visitor, AutoCloseable {
     }
 
     /** Creates the contents of a new store: only the empty default column family. */
-    void empty() throws IOException {
+    void createDefaultFamily() throws IOException {
         columnFamily(KvStore.DEFAULT_COLUMN_FAMILY);
     }
 

@@ -47,7 +47,9 @@ final class Databases {
             OptionalLong existing = directory.recover();
             if (existing.isEmpty()) {
                 return new Databases(
-                        directory, tuning, build(directory, tuning, 0, DatabaseLoader::empty));
+                        directory,
+                        tuning,
+                        build(directory, tuning, 0, DatabaseLoader::createDefaultFamily));
             }
             long number = existing.getAsLong();
             Database database = openExisting(directory.database(number), tuning);

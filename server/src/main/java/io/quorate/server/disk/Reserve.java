@@ -11,9 +11,8 @@ import org.slf4j.LoggerFactory;
  * the node must still write after that fits into the reserve: commands already committed, votes,
  * and compactions.
  *
- * <p>Other programs may fill the disk too, and suddenly. So the reserve is a ballast file, which is
- * deleted when little other space is left, and created again when there is enough. Used by one
- * thread.
+ * <p>Other programs may fill the disk too, and suddenly. So the reserve is a file, which is deleted
+ * when little other space is left, and created again when there is enough. Used by one thread.
  */
 final class Reserve {
 

@@ -72,11 +72,11 @@ final class SharedReads {
 
     /** Requests one read index for all waiting reads, if there are any. */
     private void requestForWaiting() {
-        Queue<Read<?>> group;
+        Queue<Read<?>> batch;
         synchronized (this) {
             requestScheduled = false;
-            group = waiting;
-            if (group.isEmpty()) {
+            batch = waiting;
+            if (batch.isEmpty()) {
                 inFlight--;
                 return;
             }
@@ -86,7 +86,7 @@ final class SharedReads {
                 .whenComplete(
                         (readIndex, failure) -> {
                             requestForWaiting();
-                            answer(group, readIndex, failure);
+                            answer(batch, readIndex, failure);
                         });
     }
 
@@ -98,11 +98,11 @@ final class SharedReads {
         }
     }
 
-    private void answer(Queue<Read<?>> group, ReadResult readIndex, @Nullable Throwable failure) {
+    private void answer(Queue<Read<?>> batch, ReadResult readIndex, @Nullable Throwable failure) {
         try {
-            readers.execute(() -> end(group, readIndex, failure));
+            readers.execute(() -> end(batch, readIndex, failure));
         } catch (RejectedExecutionException e) {
-            group.forEach(read -> read.end(readIndex, e));
+            batch.forEach(read -> read.end(readIndex, e));
         }
     }
 
@@ -111,12 +111,12 @@ final class SharedReads {
      * answered, so that its reply can be freed: all the replies together may not fit into the heap.
      */
     private static void end(
-            Queue<Read<?>> group, ReadResult readIndex, @Nullable Throwable failure) {
-        while (!group.isEmpty()) {
+            Queue<Read<?>> batch, ReadResult readIndex, @Nullable Throwable failure) {
+        while (!batch.isEmpty()) {
             Burst.run(
                     () -> {
-                        for (int i = 0; i < BURST_MAX && !group.isEmpty(); i++) {
-                            group.remove().end(readIndex, failure);
+                        for (int i = 0; i < BURST_MAX && !batch.isEmpty(); i++) {
+                            batch.remove().end(readIndex, failure);
                         }
                     });
         }

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Proposes the {@link VersionedStore#UPGRADE upgrade of the state} once every member supports it.
- * Older builds cannot read an upgraded state, so the upgrade waits until the log position reaches
- * {@link #POSITION_MIN}.
+ * The upgrade rules out a downgrade, since older builds cannot read the new state. So a cluster
+ * that is hardly used, with fewer than {@link #POSITION_MIN} applied positions, is left as it is.
  */
 @Singleton
 public final class StateUpgrade implements NodeService {

@@ -3,8 +3,8 @@ package io.quorate.server.status;
 import io.quorate.kv.v1.StatusReply;
 
 /**
- * A bean that adds its fields to the node's status. These beans run in the order of their {@code
- * @Order}: first the one for the engine, and last those that override the engine's health.
+ * A bean that adds its fields to the node's status. These beans run in the order of their
+ * {@code @Order}: first the one for the engine, and last those that override the engine's health.
  */
 public interface StatusPart {
 

@@ -112,8 +112,8 @@ final class Operator {
 
     /** Draws random members, with at least three voters if one node may lose its disk for good. */
     private List<Member> drawMembers() {
-        boolean one = world.swarm.has(Fault.BIT_ROT) || world.swarm.has(Fault.AMNESIA);
-        int fewest = one ? Math.min(3, cluster.size()) : 1;
+        boolean mayLoseDisk = world.swarm.has(Fault.BIT_ROT) || world.swarm.has(Fault.AMNESIA);
+        int fewest = mayLoseDisk ? Math.min(3, cluster.size()) : 1;
         int voters = (int) random.between(fewest, cluster.size());
         List<Member> left = new ArrayList<>(cluster.members().members());
         List<Member> drawn = new ArrayList<>();

@@ -43,7 +43,10 @@ final class Head {
     /** The revision up to which the {@link Sweeper} may currently delete obsolete rows. */
     long sweepLimit;
 
-    /** The revision that becomes the {@link #sweepLimit} at {@link #nextLimitMillis}. */
+    /**
+     * The revision that becomes the {@link #sweepLimit} at {@link #nextLimitMillis}. During an
+     * import, it holds the highest imported revision instead.
+     */
     long nextLimit;
 
     long nextLimitMillis = Keyspace.NEVER;
