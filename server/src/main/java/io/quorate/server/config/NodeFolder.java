@@ -27,7 +27,7 @@ public final class NodeFolder {
 
     private static final String MARKER = "started-by";
 
-    /** A folder that some file systems create at their root, and that holds no files of a node. */
+    /** A folder that some file systems create at their root. It does not belong to the node. */
     private static final String LOST_AND_FOUND = "lost+found";
 
     private static final String SET_ASIDE = "set-aside-";

@@ -160,8 +160,8 @@ final class ForwardingService implements KvService {
     }
 
     /**
-     * Records whether the leader answered. If it did not, logs a warning, but only once until it
-     * answers again.
+     * Records whether the leader answered. If it did not, or denied access, logs a warning, but
+     * only once until it gives another answer.
      */
     private void recordResult(String address, Reach reach, @Nullable Throwable failure) {
         if (failure == null) {

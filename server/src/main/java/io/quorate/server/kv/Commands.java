@@ -62,7 +62,10 @@ public final class Commands {
         };
     }
 
-    /** The program call in a request; empty if the request is another kind of command. */
+    /**
+     * The program call that a request makes; empty if it makes none. An expiring put is a call of
+     * {@link TimeToLive}.
+     */
     static Optional<ProgramCall> call(WriteRequest request) {
         if (request.hasExpiringPut()) {
             ExpiringPut put = request.getExpiringPut();

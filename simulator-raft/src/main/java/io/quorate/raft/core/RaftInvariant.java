@@ -132,8 +132,9 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
     }
 
     /**
-     * Checks the leader's match indexes. The node with the highest ID is exempt: the simulator
-     * flips bits on its disk, which may make it drop the end of its log as a torn write.
+     * Checks the leader's match indexes. With three or more nodes, the one with the highest ID is
+     * exempt: the simulator may flip a bit on its disk, which may make it drop the end of its log
+     * as a torn write.
      */
     private static void checkMatches(RaftNode core, ClusterView<RaftMessage> cluster) {
         if (!(core.role() instanceof Leader leader)) {

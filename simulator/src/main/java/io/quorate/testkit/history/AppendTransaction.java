@@ -27,7 +27,7 @@ final class AppendTransaction {
     Fate fate = Fate.UNKNOWN;
     List<Step> steps = List.of();
 
-    /** When the transaction ended; {@link #OPEN} until then. */
+    /** When the transaction ended; {@link #OPEN} until then, or if its outcome is unknown. */
     long ended = OPEN;
 
     AppendTransaction(int number, long began) {

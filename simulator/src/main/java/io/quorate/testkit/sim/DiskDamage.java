@@ -207,7 +207,7 @@ final class DiskDamage implements RepairExtension {
      * Damages the disks of all nodes after they have converged. One node keeps its log and its
      * state.
      *
-     * @return false if this simulation does not damage disks
+     * @return false if this simulated run has no such damage
      */
     @Override
     public boolean damageAll() {
@@ -258,7 +258,7 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Begins the repair. If this simulation injects crashes, the process may die at any write of
+     * Begins the repair. If this simulated run injects crashes, the process may die at any write of
      * the repair.
      */
     @Override

@@ -135,8 +135,8 @@ final class Nemesis {
     }
 
     /**
-     * Flips a bit on the last node's disk while that node is down. No other node is ever hit, so a
-     * majority keeps a good copy of all data.
+     * Flips a bit on the last node's disk while that node is down. This fault hits no other node,
+     * so a majority keeps a good copy of all data.
      */
     private void flipBit(SimNode node, SimRandom random) {
         SimNode victim = cluster.node(cluster.size() - 1);

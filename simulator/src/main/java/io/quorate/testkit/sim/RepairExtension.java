@@ -28,7 +28,7 @@ interface RepairExtension {
     default void whileConverging() {}
 
     /**
-     * Damages the disks of the nodes, after they have converged. Returns false if this simulated
+     * Damages the disks of all nodes, after they have converged. Returns false if this simulated
      * world has no such damage.
      */
     default boolean damageAll() {
