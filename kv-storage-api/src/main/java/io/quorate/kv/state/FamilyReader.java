@@ -35,8 +35,8 @@ record FamilyReader(StateView state, String family, long incarnation, long versi
     }
 
     /**
-     * The old value that was saved by the key's first write after {@link #version}, whether it is
-     * stored in a {@link HistoryPack} or as a separate entry.
+     * The old value that was saved by the first write after {@link #version} that changed the key's
+     * value, whether it is stored in a {@link HistoryPack} or as a separate entry.
      */
     private Optional<Bytes> beforeImage(Bytes key) {
         Write newest = state.window().newest(incarnation, key);

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * The time during one run of a program, and the keys that the run has found expired or overdue. An
- * overdue key has expired by this node's clock, but not yet by the group's time.
+ * overdue key has expired by this node's clock, but no replicated command has expired it yet; see
+ * {@link OverdueException}.
  */
 final class RunClock {
 

@@ -179,10 +179,10 @@ final class Transactions {
     }
 
     /**
-     * Sets or removes a key, and appends its encoded old value to {@code images}, or its new value
-     * if writes are deferred. Returns the bytes that the write counts towards the history's size
-     * limit. A deletion counts the size of the deleted value, so that the history keeps little
-     * deleted data on disk.
+     * Sets or removes a key, and appends its encoded old value to {@code images} (empty if the
+     * value is unchanged), or its new value if writes are deferred. Returns the bytes that the
+     * write counts towards the history's size limit. A deletion counts the size of the deleted
+     * value, so that the history keeps little deleted data on disk.
      */
     private long set(WrittenKey key, Optional<Bytes> value, List<Bytes> images, Changes changes) {
         if (history.defersWrites()) {

@@ -8,8 +8,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates in order over the distinct keys of a range that were written in several {@link Segment}s
- * of the history.
+ * Iterates in order over the distinct keys of a range that were written in any of the given {@link
+ * Segment}s of the history.
  */
 final class WindowKeys {
 

@@ -48,7 +48,8 @@ record Write(Segment segment, int index) {
 
     /**
      * The value that is kept with this write, new or old depending on its {@link Kind}, encoded by
-     * {@link Layout#image}. The result is a view of the segment's memory.
+     * {@link Layout#image}; empty for {@link Kind#UNPACKED}. The result is a view of the segment's
+     * memory.
      */
     Bytes image() {
         return segment.image(index);

@@ -267,7 +267,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         pingSent = false;
         Frame frame = Frame.read(bytes);
         ThriftCall<?> call = calls.findSent(frame.message().seqid);
-        // The call is null if it has already timed out.
+        // The call may be gone, for example because it has timed out.
         if (call != null) {
             try {
                 call.readResponse(frame);

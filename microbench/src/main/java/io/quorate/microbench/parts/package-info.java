@@ -1,4 +1,4 @@
-/** The interface through which the benchmarks reach an engine's internal parts. */
+/** Gives the benchmarks access to the internal parts of an engine that they measure. */
 @NullMarked
 package io.quorate.microbench.parts;
 

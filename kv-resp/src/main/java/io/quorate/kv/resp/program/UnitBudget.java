@@ -13,8 +13,8 @@ import io.quorate.kv.resp.data.Budget;
 public final class UnitBudget implements Budget {
 
     /**
-     * The cost of changing one key. It is charged in advance, since {@link CachedTable} writes to
-     * the store only when the program call ends.
+     * The cost of one change, such as writing a key or a page of a collection. It is charged in
+     * advance, since {@link CachedTable} writes to the store only when the program call ends.
      */
     private static final int CHANGE_STEPS = 8 * KEY_STEPS;
 
