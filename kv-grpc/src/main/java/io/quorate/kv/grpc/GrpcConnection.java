@@ -165,8 +165,9 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * Sends a call as a unary call, because the shared {@link CallStream} did not send it. The call
-     * may fail at once on the event loop, so its future is completed on a callback thread.
+     * Sends a call as a unary call, after the shared {@link CallStream} has handed it back: the
+     * stream is ending without executing it, or the reply is too large for the stream. The call may
+     * fail at once on the event loop, so its future is completed on a callback thread.
      */
     private <Q extends Message, A extends Message> void callUnary(StreamedCall<Q, A> call) {
         callUnary(call.method, call.request, call.deadlineNanos() - System.nanoTime())

@@ -36,8 +36,8 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * The place under the node's {@link ConnectionLimit} that this handler has acquired for a
-     * connection.
+     * The permit that this handler has acquired for a connection from the node's {@link
+     * ConnectionLimit}. A connection beyond the limit has one too.
      */
     static ConnectionLimit.Permit permit(Channel channel) {
         return channel.attr(PERMIT).get();

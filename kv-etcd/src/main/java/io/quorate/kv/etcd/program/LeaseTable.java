@@ -123,7 +123,8 @@ final class LeaseTable {
 
     /**
      * Visits the entries of the deadline index that are before {@code endMillis}. The scan starts
-     * at the first deadline recorded in {@link Head}, so it need not step over deleted entries.
+     * at the first deadline recorded in {@link Head}, so it need not step over the deleted entries
+     * before that.
      */
     void visitDeadlines(long endMillis, Predicate<Deadline> visitor) {
         meta.scan(

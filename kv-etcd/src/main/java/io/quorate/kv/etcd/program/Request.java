@@ -135,8 +135,8 @@ public sealed interface Request {
     }
 
     /**
-     * Whether the request may compare a range of keys. The {@code Allowance}, which limits the
-     * other work of one run of the program, does not limit such comparisons.
+     * Whether the request may compare a range of keys. The work limit of a program run ({@code
+     * Allowance}) does not apply to such comparisons.
      */
     default boolean comparesRanges() {
         return this instanceof Txn txn

@@ -67,7 +67,7 @@ final class Round {
 
     /**
      * Drops the watcher groups whose events take the most memory, until the remaining events fit
-     * into {@link #bytesMax}. This is needed for a revision with very many events.
+     * into {@link #bytesMax}. This is needed for a revision that is too large for one page.
      */
     private void shed() {
         for (long share = bytesMax / 2; bytes > bytesMax; share /= 8) {

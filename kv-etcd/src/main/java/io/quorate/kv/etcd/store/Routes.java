@@ -121,7 +121,7 @@ final class Routes {
     }
 
     /**
-     * Renews leases. Renewals have their own batcher, since a long deletion holds up other writes.
+     * Renews a lease. Renewals have their own batcher, since a long deletion holds up other writes.
      */
     CompletableFuture<Result> renew(Request.Renew request) {
         return renewals.offer(request);
@@ -148,8 +148,8 @@ final class Routes {
     }
 
     /**
-     * Reads the keys as of a fixed revision and event: from the local state if this node has
-     * applied that far, and otherwise with a linearizable query.
+     * Reads or counts keys at a fixed position in the history: from the local state if this node
+     * has applied that far, and otherwise with a linearizable query.
      */
     CompletableFuture<Result> readAtPlace(Request request) {
         return laterParts

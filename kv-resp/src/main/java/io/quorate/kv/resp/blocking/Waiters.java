@@ -256,8 +256,9 @@ public final class Waiters implements EventConsumer {
     }
 
     /**
-     * Ends the waiter's turn in a {@link Line}'s round of retries, when its attempt gave no result.
-     * The key may still have elements, so another round becomes due.
+     * Ends the waiter's turn in a {@link Line}'s round of retries without a result: its attempt was
+     * refused, or the waiter is being removed. The key may still have elements, so another round
+     * becomes due.
      */
     private static void passTurn(Waiter waiter) {
         Line line = waiter.endTurn();

@@ -87,9 +87,9 @@ final class ExecRequest {
         for (Planned command : commands) {
             Plan plan = command.plan();
             Bytes answer = plan.access().isPresent() ? replies.next() : Bytes.EMPTY;
-            // Once the reply is too large, the commands that this node answers by itself fail
-            // instead of running. SELECT still runs, since the transaction's later commands have
-            // already used the database that it selects.
+            // Once the reply is too large, the commands that use the state of the connection or the
+            // node fail instead of running. SELECT still runs, since the transaction's later
+            // commands have already used the database that it selects.
             boolean runs =
                     !plan.isLocal()
                             || localBytes < ProgramContext.REPLY_BYTES_MAX
