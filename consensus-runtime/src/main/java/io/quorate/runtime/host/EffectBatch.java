@@ -100,8 +100,8 @@ final class EffectBatch<M> implements Effects<M> {
 
     @Override
     public void assign(long id, long position, long epoch) {
-        // The position may already be decided: a deposed leader keeps assigning positions until it
-        // learns of its successor.
+        // The position may already be decided: a deposed leader may learn of its successor late,
+        // and keep assigning positions meanwhile.
         requestEffects.add(new RequestEffect.Assigned(id, position, epoch));
     }
 

@@ -70,8 +70,8 @@ final class SnapshotSender<M> {
         private boolean lastWindowRequested;
 
         /**
-         * The offset of the requested window of snapshot bytes whose read is queued on the storage
-         * lane; -1 if there is none.
+         * The offset of the requested window of snapshot bytes whose read is queued or running on
+         * the storage lane; -1 if there is none.
          */
         private final AtomicLong queuedOffset = new AtomicLong(-1);
 

@@ -29,8 +29,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
     /**
-     * The most that the log may grow while new snapshots are postponed because a peer is fetching
-     * the current one.
+     * How much the log may grow while new snapshots are postponed because a peer is fetching a
+     * snapshot.
      */
     static final long POSTPONED_BYTES_MAX = 512 << 20;
 
@@ -54,7 +54,9 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     /** Whether the core has requested a snapshot that has not started yet. */
     private boolean wanted;
 
-    /** The size of the log when a peer began to fetch the current snapshot. */
+    /**
+     * The size of the log when a peer began to fetch a snapshot while no other peer was fetching.
+     */
     private long fetchedFromBytes;
 
     Snapshots(

@@ -133,7 +133,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                                             + state.lastApplied()
                                             + "; give each group an empty one of its own");
                         }
-                        // A new replica may adopt a peer's later Lineage until it first receives a
+                        // A new replica may adopt a peer's later Lineage until it first accepts a
                         // message. A sole voter decides without any message, so its Lineage is
                         // final at once.
                         boolean decidesAlone =

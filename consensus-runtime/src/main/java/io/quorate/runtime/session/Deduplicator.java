@@ -205,8 +205,9 @@ final class Deduplicator {
 
     /** Executes calls that differ only in their sequence numbers and their commands. */
     private List<Bytes> executeRun(SessionCommand.Call first, List<Decision> run, State state) {
-        // Advance once per call in the run. Each advance removes some expired sessions and
-        // idempotency keys, and the result must not depend on batching.
+        // Advance once per call in the run; that is already done for the first. Each advance
+        // removes some expired sessions and idempotency keys, and the result must not depend on
+        // batching.
         for (int i = 1; i < run.size(); i++) {
             advance(first.timeMillis());
         }

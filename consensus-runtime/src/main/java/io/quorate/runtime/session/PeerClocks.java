@@ -150,8 +150,8 @@ final class PeerClocks {
     }
 
     /**
-     * Whether a node has reported that its state machine is durable but cannot store sessions, and
-     * so would lose them in a restart.
+     * Whether a node has reported that its state machine survives restarts but cannot store
+     * sessions, and so would lose them in a restart.
      */
     boolean lacksRows(NodeId node) {
         return lacksRows.getOrDefault(node, false);

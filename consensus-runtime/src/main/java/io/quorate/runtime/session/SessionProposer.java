@@ -88,8 +88,8 @@ final class SessionProposer {
     }
 
     /**
-     * Whether an earlier decided command proves that every member's build supports the command
-     * about to be proposed, so that the members need not be checked.
+     * Whether an earlier decided command proves that all members support the command about to be
+     * proposed, so that they need not be checked.
      *
      * @param needsRows whether that command needs stored sessions, which a no-op does not
      */

@@ -25,8 +25,8 @@ final class Relocation {
     private static final int CHEAP_DIVISOR = 8;
 
     /**
-     * The most bytes of records that one {@link #step} copies. New appends of the groups queue
-     * behind these copies.
+     * A {@link #step} stops once it has copied this many bytes of records. New appends of the
+     * groups queue behind these copies.
      */
     private static final long STEP_BYTES = 1 << 20;
 

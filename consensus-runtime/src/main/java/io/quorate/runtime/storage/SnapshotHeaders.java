@@ -54,8 +54,8 @@ final class SnapshotHeaders {
     }
 
     /**
-     * Throws if writing or syncing the copy of a header has failed. Such a failure is never
-     * retried.
+     * Throws if writing or syncing the copy of a header has failed, unless the cause was a full
+     * disk or a {@link FileSystemException}. A failure that is thrown here is never retried.
      */
     void throwIfFailed() throws IOException {
         IOException known = failure;
