@@ -25,8 +25,8 @@ public interface ReplicaRuntime {
     Sessions sessions(EngineContext context, SubmitLimits limits);
 
     /**
-     * The {@link LogRepair} for a storage; empty if the engine or the storage does not support
-     * repair, or repair is turned off.
+     * The {@link LogRepair} for a storage; empty if the engine, the storage or {@code factory} does
+     * not support repair, or repair is turned off.
      *
      * @param factory the application's factory, if it has set one
      */

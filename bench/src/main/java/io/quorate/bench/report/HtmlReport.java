@@ -31,8 +31,9 @@ public final class HtmlReport {
     private HtmlReport() {}
 
     /**
-     * The data that the page's scripts read. The scripts show two measurements as not different if
-     * their ratio is at most {@code negligible}.
+     * The data that the page's scripts read. They show two measurements as different only if the
+     * whole confidence interval of their ratio is above {@code negligible}, or below its
+     * reciprocal.
      */
     private record Content(String kind, Object result, double negligible) {}
 

@@ -4,8 +4,8 @@ import io.quorate.bench.cluster.Timeline;
 import org.HdrHistogram.Histogram;
 
 /**
- * The measurements of one stretch: the period between two engine changes, in which one engine
- * serves the load.
+ * The measurements of one stretch: a period without an engine change, in which one engine serves
+ * the load.
  *
  * @param rate acknowledged writes per second
  * @param pauseMillis the longest time without an acknowledgement

@@ -38,8 +38,9 @@ final class ManagedNodes {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     /**
-     * How long to retry adding a node while the leader cannot ask it for its programs. Long enough
-     * for the leader to load a new certificate authority, and so to trust the new node.
+     * How long to retry adding a node while that is refused with {@code PROGRAM_MISSING}, as when
+     * the node has not reported its programs yet. Long enough for the leader to load a new
+     * certificate authority, and so to trust the new node.
      */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
 

@@ -78,8 +78,8 @@ public final class Value {
     }
 
     /**
-     * The first new value that a leader proposes; see {@link Kind#BARRIER}. It contains the ballot,
-     * so it is unique.
+     * The first new value that a leader proposes after phase 1; see {@link Kind#BARRIER}. It
+     * contains the ballot, so it differs from the barrier of any other ballot.
      */
     public static Value barrier(long ballot) {
         byte[] bytes = new byte[Long.BYTES];

@@ -98,8 +98,8 @@ final class LeadershipTransfer {
             return;
         }
         if (open.id() != null && replication.isUnfitToLead(open.target())) {
-            // The target must not lead. The request was not refused earlier, because the target had
-            // not reported its priority yet.
+            // The target has priority 0, and another voter could lead. That was not known when the
+            // transfer was requested, for example because the target had not reported its priority.
             running = null;
             effects.giveUp(open.id(), Priority.neverLeads(open.target()));
             return;

@@ -131,7 +131,7 @@ final class Recovery implements Records.Reader {
         } else {
             found.startAt(snapshotIndex, snapshot.configuration());
             if (!log.matches(snapshotIndex, snapshot.term())) {
-                // The snapshot came from another node, and the log never had the entries that the
+                // The snapshot came from another node, and the log lacks the last entry that the
                 // snapshot covers.
                 log.beginAfter(snapshotIndex, snapshot.term(), effects);
                 configurations.clear();

@@ -161,8 +161,9 @@ final class GenerationMachine implements StateMachine {
     }
 
     /**
-     * Makes the state skip to {@code position}. This is done before and after each {@link Seal}, so
-     * that the state's position there does not depend on how the decisions were batched.
+     * Makes the state skip to {@code position}, if the generation is open. Called before and after
+     * each {@link Seal}, so that the state's position there does not depend on how the decisions
+     * were batched.
      */
     private void advanceTo(long position) {
         if (isOpen() && state.lastApplied() < position) {

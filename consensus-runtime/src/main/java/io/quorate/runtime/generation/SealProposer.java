@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Proposes the {@link Seal} commands that complete or cancel a change of engine after {@link
- * Seal.Close}. They go to one generation's engine, one at a time. Used on the loop lane.
+ * Seal.Close}, and the no-op {@link Seal.Blank}. They go to one generation's engine, one at a time.
+ * Used on the loop lane.
  */
 final class SealProposer {
 

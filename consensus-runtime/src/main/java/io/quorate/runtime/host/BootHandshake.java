@@ -229,7 +229,10 @@ final class BootHandshake implements PeerGate {
         }
     }
 
-    /** How many upcoming ticks the host may postpone without delaying an introduction to a peer. */
+    /**
+     * How many upcoming ticks the host may postpone without delaying an introduction to a peer in
+     * {@link #toIntroduceTo}.
+     */
     @Override
     public long quietTicks() {
         if (ticks < EAGER_TICKS) {
