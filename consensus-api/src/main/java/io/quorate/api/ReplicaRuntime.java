@@ -28,7 +28,7 @@ public interface ReplicaRuntime {
      * The {@link LogRepair} for a storage; empty if the engine, the storage or {@code factory} does
      * not support repair, or repair is turned off.
      *
-     * @param factory the application's factory, if it has set one
+     * @param factory the application's custom engine factory, if it has set one
      */
     Optional<LogRepair> repair(
             EngineProvider engine,
@@ -47,7 +47,8 @@ public interface ReplicaRuntime {
      *
      * @param nodes this node, and the peers that it always connects to
      * @param engineSettings this node's settings for each engine, without defaults
-     * @param transports creates the transport from the handshake's incarnation and engine name
+     * @param transports creates the transport, given the storage's incarnation (the ID that it got
+     *     when it was created) and the engine name, which the transport sends in its handshake
      */
     record NodePlan(
             ClusterId cluster,
@@ -88,8 +89,8 @@ public interface ReplicaRuntime {
         CompletableFuture<Long> requestJoin(int group, List<Member> members);
 
         /**
-         * Completes when the leader has changed the members. Cancelling the result ends the
-         * attempt.
+         * Asks the group's leader to change the members, and completes when it has done so.
+         * Cancelling the result ends the attempt.
          */
         CompletableFuture<Void> requestChange(int group, MembershipChange change);
 
@@ -135,7 +136,10 @@ public interface ReplicaRuntime {
          */
         StateMachine stateMachine();
 
-        /** Starts to serve. Call it before the transport is started. */
+        /**
+         * Starts to serve commands and reads through {@code engine}. Call it before the transport
+         * is started.
+         */
         void start(ConsensusEngine engine);
 
         /** As {@link Replica#submit(String, Bytes)}; the key is null if there is none. */
@@ -176,8 +180,8 @@ public interface ReplicaRuntime {
          * Repairs the closed storage. Blocks until peers have supplied the missing data.
          *
          * @param applied the last applied position of the state machine
-         * @param transports creates a transport from the storage's incarnation and the name of the
-         *     engine that the group began with
+         * @param transports creates a transport from the storage's incarnation (the ID that it got
+         *     when it was created) and the name of the engine that the group began with
          */
         void repair(
                 ConsensusError.Corrupt damage,

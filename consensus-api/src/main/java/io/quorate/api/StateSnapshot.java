@@ -34,7 +34,9 @@ public interface StateSnapshot extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Releases the view. Never throws, and has no effect the second time. */
+    /**
+     * Releases this snapshot's view of the state. Never throws, and has no effect the second time.
+     */
     @Override
     void close();
 }

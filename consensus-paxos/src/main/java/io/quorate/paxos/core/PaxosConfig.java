@@ -39,7 +39,10 @@ public record PaxosConfig(
         int priority,
         int leasePercent) {
 
-    /** How many slots one message reports at most. */
+    /**
+     * The most slots whose accepted values an acceptor reports in one phase 1 reply, and the most
+     * that a candidate fetches in one request.
+     */
     public static final int REPORTS_MAX = 4_096;
 
     public PaxosConfig {

@@ -213,8 +213,9 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     }
 
     /**
-     * The first slot that another node may need soon. While there is no leader, a candidate may
-     * need any value that it has to propose again.
+     * The first slot whose value should stay in memory, because another node may need it soon.
+     * While there is no leader, that is every slot: a candidate may fetch any value that it has to
+     * propose again.
      */
     private long wantedFrom() {
         return leader.own()

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>to prepare: a prepare quorum has granted its probe, or the leader has sent {@link LeadNow}
- *   <li>to lead: a prepare quorum has promised its ballot, and no value is missing
- *   <li>to follow another node: that node proposes in a ballot that is not below the promise
+ *   <li>to lead: a prepare quorum has promised its ballot, and this node has all the previously
+ *       accepted values that it must propose again
+ *   <li>to follow another node: that node proposes in a ballot not below the one promised here
  *   <li>to follow no leader: a higher ballot is promised, or this node cannot continue to prepare
  *       or lead
  * </ul>
@@ -304,7 +305,8 @@ final class Roles {
     }
 
     /**
-     * Called when values were learned from other nodes. They may show that a later leader exists.
+     * Called when chosen values were learned from other nodes. If this node leads, those values may
+     * show that a leader with a higher ballot has replaced it.
      */
     void onLearned() {
         if (proposer != null) {

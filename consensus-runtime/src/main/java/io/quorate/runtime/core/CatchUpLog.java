@@ -76,7 +76,8 @@ public final class CatchUpLog {
     }
 
     /**
-     * Call it with each {@link Effects#sendSnapshot}, with the position of the current snapshot.
+     * Starts to keep the log after position {@code snapshot} for the peer {@code to}. Call it with
+     * each {@link Effects#sendSnapshot}, with the position of the current snapshot.
      */
     public void onOffered(NodeId to, long snapshot) {
         Peer peer = peers.computeIfAbsent(to, id -> new Peer());
@@ -86,7 +87,7 @@ public final class CatchUpLog {
         }
     }
 
-    /** Call it when the transfer to a peer has completed or was aborted. */
+    /** Call it when the snapshot transfer to a peer has completed or was aborted. */
     public void onSent(NodeId to, long nowTick) {
         Peer peer = peers.get(to);
         if (peer != null) {

@@ -37,7 +37,10 @@ final class GenerationStorage {
         this.group = group;
     }
 
-    /** The storage group number of the metadata record that holds the {@link GenerationChain}. */
+    /**
+     * The group number under which the storage keeps the note that holds the {@link
+     * GenerationChain}.
+     */
     int chainKey() {
         return chainKeyOf(group);
     }

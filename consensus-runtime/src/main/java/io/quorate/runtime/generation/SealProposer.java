@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class SealProposer {
 
     /**
-     * How long a follower waits for the leader to end a closed generation, before it proposes the
-     * ending itself.
+     * How long a follower waits, after {@link Seal.Close}, for the leader to complete or cancel the
+     * change of engine, before it proposes {@link Seal.Open} or {@link Seal.Reopen} itself.
      */
     private static final long LEADER_TIMEOUT_NANOS = 1_000_000_000L;
 
@@ -27,7 +27,8 @@ final class SealProposer {
     private long waitingSinceNanos;
 
     /**
-     * @param onDecided runs on {@code loop} when a proposed seal is decided
+     * @param onDecided runs on {@code loop} when a {@link Seal} command that this object proposed
+     *     is decided
      */
     SealProposer(RunningGeneration running, Executor loop, Runnable onDecided) {
         this.running = running;

@@ -69,8 +69,8 @@ public final class Survivors {
 
     /**
      * Selects the storages to recover from. A node's storage is ignored if another storage
-     * remembers a different incarnation of that node: nodes that were wiped together may have begun
-     * a separate history.
+     * remembers that node with a different incarnation (the ID that a storage gets when it is
+     * created): nodes that were wiped together may have begun a separate history.
      *
      * @param members the members that the group began with
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the storages

@@ -43,14 +43,14 @@ final class HostMessages {
     static final int INTRODUCTION = 6;
 
     /**
-     * Responds to an introduction with the introducing node's latest boot that the responder has
-     * stored.
+     * Responds to an {@link #INTRODUCTION}. It carries the latest boot that the responder has
+     * stored for the node that introduced itself.
      */
     static final int INTRODUCTION_ACK = 7;
 
     /**
-     * Reports that the sender has lost data of the boot that the receiver remembers, and has
-     * stopped.
+     * Reports that the sender has stopped, because its storage lacks data that it had in an earlier
+     * boot, the one that the receiver remembers.
      */
     static final int DATA_LOST = 8;
 

@@ -25,8 +25,8 @@ final class KnownBoots {
 
     /**
      * How many low bits of a boot number count the boots. The higher bits hold the log position at
-     * which this incarnation replaced an earlier one, so a later incarnation has higher boot
-     * numbers.
+     * which this storage replaced the node's lost one, so the boot numbers of a replacement are
+     * higher than those of the storage that it replaced.
      */
     private static final int COUNT_BITS = 20;
 
@@ -94,8 +94,8 @@ final class KnownBoots {
     static KnownBoots replacingAt(long position) {
         KnownBoots boots = new KnownBoots();
         boots.bootCount = Math.multiplyExact(position, 1L << COUNT_BITS);
-        // The leader has admitted this incarnation, so the node need not wait for half of the
-        // members to acknowledge it.
+        // The leader has admitted this replacement storage, so the node need not wait for half of
+        // the members to acknowledge it before it sends protocol messages.
         boots.established = true;
         return boots;
     }
@@ -134,8 +134,8 @@ final class KnownBoots {
     }
 
     /**
-     * Whether enough peers have acknowledged this incarnation of the storage for the node to send
-     * protocol messages.
+     * Whether enough peers have acknowledged this storage's incarnation (the ID that it got when it
+     * was created) for the node to send protocol messages.
      */
     boolean isEstablished() {
         return established;

@@ -4,7 +4,7 @@ import io.quorate.api.ConsensusError;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory limit for requests that the groups of a node have in common. Each queue of requests
+ * A limit on the memory of requests, shared by all groups of a node. Each queue of requests
  * accounts for its memory in a {@link Share}, which may grow only while it is smaller than the
  * memory that is still free. So one share takes at most half, {@code n} busy shares take equal
  * parts, and some memory is always left for a new share. Thread-safe.
@@ -15,8 +15,8 @@ public final class MemoryBudget {
     private static final int OVERHEAD_BYTES = 256;
 
     /**
-     * The size that marks a share as closed: so negative that later additions cannot make it
-     * positive.
+     * The byte count that marks a {@link Share} as closed: so negative that later additions cannot
+     * make it positive.
      */
     private static final long CLOSED = Long.MIN_VALUE / 2;
 

@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One {@link BootHandshake} for all groups of a node. Used on the loop lane of the given lanes,
- * except for {@link #begin}.
+ * Detects that a node's storage was wiped or rolled back, with one {@link BootHandshake} for all
+ * groups of the node. Used on the loop lane of the constructor's {@link Lanes}, except for {@link
+ * #begin}.
  */
 public final class NodeHandshake {
     private static final Logger LOG = LoggerFactory.getLogger(NodeHandshake.class);
@@ -58,7 +59,10 @@ public final class NodeHandshake {
         handshake.begin(progress);
     }
 
-    /** Handles an envelope of the context's group. */
+    /**
+     * Handles a handshake message: an envelope of the reserved group that the constructor's {@code
+     * context} names.
+     */
     public void receive(Envelope envelope) {
         Runnable handler;
         try {
@@ -71,7 +75,7 @@ public final class NodeHandshake {
     }
 
     /**
-     * Introduces this boot to the peers that have not acknowledged it, and reports {@code
+     * Sends this boot's identity to the peers that have not acknowledged it, and reports {@code
      * progress}, the count of the storage's writes, to the other peers.
      */
     public void onTick(Collection<NodeId> peers, long progress) {

@@ -11,7 +11,7 @@ abstract class PendingProposal {
 
     private final long deadlineNanos;
 
-    /** This field and the following ones are set on the loop lane. */
+    /** The request ID. Like {@link #position} and {@link #epoch}, it is set on the loop lane. */
     private long id;
 
     private long position;

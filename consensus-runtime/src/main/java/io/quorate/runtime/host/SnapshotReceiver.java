@@ -62,7 +62,7 @@ final class SnapshotReceiver {
         private long expected;
         private long windowEnd;
 
-        /** Whether fetching has paused for the disk. */
+        /** Whether fetching has paused until the disk has written more of the received bytes. */
         private boolean paused;
 
         private long reportedNanos;
@@ -248,8 +248,8 @@ final class SnapshotReceiver {
     }
 
     /**
-     * Publishes the received snapshot, or discards it if a newer snapshot is stored. The log may
-     * already be released up to that newer snapshot.
+     * Makes the received snapshot the stored one, or discards it if a newer snapshot is stored.
+     * Replacing the newer one would leave a gap, since the log may already be released up to it.
      */
     private void makeCurrent(Draft draft, long position) throws IOException {
         try (draft) {

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Publishes a replica's health, status, explanation and events. Written on the loop lane, and read
- * by any thread. Unless a batch has a tick or an event, the core's status is polled at most once a
- * millisecond.
+ * by any thread. The core's status is polled at most once a millisecond, except after a batch of
+ * the core's inputs that contains a tick or produces an event.
  */
 final class StatusBoard {
 
@@ -125,7 +125,8 @@ final class StatusBoard {
     /**
      * Polls the core's status if the cached one is too old.
      *
-     * @param changed whether the batch has events, in which case the status is refreshed at once
+     * @param changed whether the core emitted events in the current batch, in which case the status
+     *     is refreshed at once
      */
     void refresh(boolean changed) {
         long now = clock.nanoTime();
@@ -187,9 +188,8 @@ final class StatusBoard {
     }
 
     /**
-     * Publishes the events of a batch, and events for other changes in the status.
-     *
-     * @param events the events that the core emitted
+     * Publishes the events that the core emitted in one batch, and further events for the changes
+     * that its status shows.
      */
     void publishAll(List<EffectBatch.Event> events) {
         for (EffectBatch.Event event : events) {

@@ -1,6 +1,9 @@
 package io.quorate.runtime.host;
 
-/** Runs the tasks of a replica or a node one at a time, and stops it after a failure. */
+/**
+ * Runs the tasks of a replica or a node one at a time, and stops that replica or node after a
+ * failure.
+ */
 interface Supervisor {
 
     /**

@@ -16,7 +16,10 @@ interface Work {
      */
     void refuse(ConsensusError why);
 
-    /** Whether the work is a request that the core can complete only with its peers. */
+    /**
+     * Whether the work is a request that the core can complete only with its peers, so that a
+     * sleeping replica must wake for it.
+     */
     default boolean isRequest() {
         return true;
     }

@@ -78,7 +78,8 @@ final class RepairSource {
     }
 
     /**
-     * Caches each peer's last response, so that retries during a search of a slow disk do not
+     * Searches the log for the commands that a peer asks for. The last response to each peer is
+     * cached, so that a request that was resent while a slow disk was being searched does not
      * repeat the search.
      */
     private Found searchOnce(NodeId from, Search search, LogFormat format) throws IOException {

@@ -55,7 +55,7 @@ public final class Scrubber implements AutoCloseable {
         /** Proposes a no-op command. */
         void proposeBlank();
 
-        /** As {@link #proposeBlank()}, in the group that owns the given log. */
+        /** Proposes a no-op command in the group that owns {@code log}. */
         default void proposeBlank(int log) {
             proposeBlank();
         }
@@ -191,9 +191,10 @@ public final class Scrubber implements AutoCloseable {
     }
 
     /**
-     * Works toward a snapshot at {@code position} or later, which a damaged peer needs. If only
-     * that peer had the command at this position, the leader proposes no-ops until the position is
-     * decided, so that the lost command no longer matters.
+     * Takes a snapshot if this node has applied {@code position}, because a damaged peer needs a
+     * snapshot at that position or later. If only that peer had the command at {@code position},
+     * the group may not have got that far. The leader then proposes no-ops until the position is
+     * decided, so that a snapshot can cover it and the lost command no longer matters.
      */
     private void reachSnapshotAt(long position, ConsensusEngine engine, int log) {
         EngineStatus status = engine.status();
@@ -307,8 +308,9 @@ public final class Scrubber implements AutoCloseable {
 
     /**
      * Takes snapshots until the snapshot's position stops advancing, then stops the node. The
-     * repair then needs no peer for commands that were applied. One snapshot is not enough: it may
-     * have started earlier, or commands in flight may be applied after it.
+     * repair of the damaged log at the next start then needs no peer for commands that were
+     * applied. One snapshot is not enough: it may have started before the latest commands were
+     * applied, or commands in flight may be applied after it.
      */
     private void stopAfterSnapshot(ConsensusEngine engine, ConsensusError why, long before) {
         engine.snapshot()

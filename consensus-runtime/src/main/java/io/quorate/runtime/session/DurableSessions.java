@@ -27,8 +27,8 @@ final class DurableSessions implements StateMachine {
 
     /**
      * @param rows must track the changes of {@code deduplicator}
-     * @param marker stores the position from which the state depends on sessions; see {@link
-     *     PositionMarker#firstSession}
+     * @param marker durably records the first position at which the state depends on sessions, so
+     *     that a restart can detect that they were lost; see {@link PositionMarker#firstSession}
      */
     DurableSessions(
             DurableStateMachine state,

@@ -31,8 +31,8 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     private long lastSessionCommand;
 
     /**
-     * @param marker stores the position from which the state depends on sessions; see {@link
-     *     PositionMarker#firstSession}
+     * @param marker durably records the first position at which the state depends on sessions, so
+     *     that a restart can detect that they were lost; see {@link PositionMarker#firstSession}
      */
     MemorySessions(StateMachine state, Deduplicator deduplicator, LongConsumer marker) {
         this.state = state;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 sealed interface SessionCommand {
 
     /**
-     * The prefix that identifies session commands, special outcomes, and snapshots that contain
-     * sessions.
+     * The prefix that identifies session commands, each {@link Outcome} that is not a plain result,
+     * and snapshots that contain sessions.
      */
     Bytes MARK = Bytes.wrap(new byte[] {0, -11, 83, 117, 98, 45, -62, 113});
 

@@ -37,8 +37,9 @@ final class Submitter {
     private static final long BUSY_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /**
-     * With more pending commands than this, further commands are likely to follow at once. They are
-     * then left for the loop lane to send as a batch, instead of each caller sending its own.
+     * With more pending commands than this, further commands are likely to follow at once. New
+     * commands are then left for the loop lane to send as a batch, instead of each submitting
+     * thread sending its own command.
      */
     private static final int BUSY_PENDING = 16;
 
@@ -60,7 +61,10 @@ final class Submitter {
     /** The commands that were submitted since the last {@link #flush}. */
     private final List<Submission> arrived = new ArrayList<>();
 
-    /** The thread that flushes at the end of its burst; null if none does. */
+    /**
+     * The thread that will call {@link #flush} when its current {@link Burst} ends; null if there
+     * is none.
+     */
     private @Nullable Thread burstThread;
 
     private boolean isFlushOnLane;
@@ -90,7 +94,8 @@ final class Submitter {
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
     /**
-     * @param boot a random number that differs between boots
+     * @param boot a random number that differs between boots; the requests to open a session are
+     *     numbered from it
      */
     Submitter(
             Route route,
@@ -390,8 +395,8 @@ final class Submitter {
             isTicking = false;
             scheduleTick();
         }
-        // Flush here too: a caller that blocks on its result inside a burst never reaches the flush
-        // at the end of that burst, and would wait forever.
+        // Flush on each tick too: a caller that blocks on its result inside a Burst never reaches
+        // the flush at the end of that Burst, and would wait forever.
         actions.add(this::flush);
         Burst.run(() -> actions.forEach(Runnable::run));
     }

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.IntFunction;
 
-/** Determines which logs of a single-group storage are still needed, and their formats. */
+/**
+ * Determines which logs of a single-group storage are still needed, and their formats. Such a
+ * storage has one log for each generation.
+ */
 @FunctionalInterface
 public interface LogFormats {
 

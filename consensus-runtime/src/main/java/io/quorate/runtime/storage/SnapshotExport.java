@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exports a checkpoint as a stream into a temporary file, because a peer needs the size and
- * checksum before the first byte. A dedicated thread writes the file, and removes it once peers
- * stop using it.
+ * Writes a checkpoint as one byte stream into a temporary file, from which it is sent to peers. The
+ * file is needed because a peer must be told the stream's size and checksum before the first byte.
+ * A dedicated thread writes the file, and removes it once peers stop using it.
  */
 final class SnapshotExport {
 
@@ -125,8 +125,8 @@ final class SnapshotExport {
     }
 
     /**
-     * Like {@link #stream}, and also postpones the file's removal, because a peer may start reading
-     * it.
+     * Describes the exported snapshot for an offer to a peer; empty until the file is complete.
+     * Also postpones the file's removal, because the peer may start reading it.
      */
     Optional<SnapshotInfo> offer() {
         Optional<SnapshotInfo> offer = stream().map(PublishedSnapshot::info);

@@ -101,7 +101,8 @@ public final class SnapshotFetcher {
             return true;
         }
         if (!isRequestInFlight) {
-            // The time that this node's own disk took does not count against the peer.
+            // No request is outstanding, so any delay came from this node's own disk. Restart the
+            // timeout, which is meant for the peer.
             timer.onProgress(nowNanos);
         } else if (timer.isTimedOut(nowNanos)) {
             timer.onTimedOut();
@@ -133,8 +134,8 @@ public final class SnapshotFetcher {
     }
 
     /**
-     * Closes the draft of an incoming snapshot. A failure only loses the chance to resume, so it is
-     * just logged.
+     * Closes the partly written file of an incoming snapshot. A failure only loses the chance to
+     * resume the transfer, so it is just logged.
      */
     public static void closeDraft(SnapshotStore.Draft draft) {
         try {

@@ -15,8 +15,8 @@ public final class TransferTimer {
     public static final long TIMEOUT_NANOS = 10_000_000_000L;
 
     /**
-     * The largest factor by which the retry interval grows. The interval stays well below a
-     * sender's timeout.
+     * The largest factor by which the retry interval grows. It keeps that interval well below the
+     * time after which the sender of a snapshot gives up waiting for the next request.
      */
     private static final int RETRY_FACTOR_MAX = 4;
 

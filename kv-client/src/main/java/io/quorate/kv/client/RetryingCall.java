@@ -218,7 +218,10 @@ final class RetryingCall<Q extends Message, A extends Message> {
         }
     }
 
-    /** Checks the deadline again when the attempt starts, since the timer may fire late. */
+    /**
+     * Starts a scheduled retry, or fails with {@code error} if too little time is left. The
+     * deadline is checked again here, since the retry's timer may fire late.
+     */
     private void retry(Route next, KvClientException error) {
         boolean isRefusedWrite =
                 onUnknownOutcome != OnUnknownOutcome.IGNORE && unknownOutcome == null;

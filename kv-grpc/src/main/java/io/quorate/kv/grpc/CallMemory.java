@@ -32,8 +32,8 @@ final class CallMemory extends ServerStreamTracer {
     private static final Context.Key<CallMemory> KEY = Context.key("call-memory");
 
     /**
-     * A batch of calls up to this size is read even if memory is short, since refusing it would end
-     * all calls of its stream.
+     * On a stream that many calls share, a message (a batch of calls) up to this size is read even
+     * if memory is short, since refusing it would end all calls of the stream.
      */
     private static final int BATCH_BYTES_MAX = 128 << 10;
 
@@ -69,7 +69,8 @@ final class CallMemory extends ServerStreamTracer {
     }
 
     /**
-     * Wraps a method's listener, so that the method never receives or executes a refused request.
+     * Wraps a method's listener, so that the method never receives or executes a request that was
+     * refused for lack of memory.
      */
     <Q> ServerCall.Listener<Q> guard(ServerCall.Listener<Q> method) {
         return new SimpleForwardingServerCallListener<>(method) {
@@ -108,8 +109,8 @@ final class CallMemory extends ServerStreamTracer {
             counted.share.close();
             StatusRuntimeException refusal = counted.api.refusal(Overload.MEMORY.detail());
             if (isShared) {
-                // Throw to abort the stream instead of closing it here, because ServedCalls may
-                // still write to it.
+                // Throw to abort the stream instead of closing it here: many calls share this
+                // stream, and ServedCalls may still write their replies to it.
                 throw refusal;
             }
             CallContext.refuse(counted.call, refusal);

@@ -149,10 +149,11 @@ final class NodeAssessment {
     }
 
     /**
-     * The condition of a member that did not answer. Connections to a machine that lost power stay
-     * open for a long time, so an open connection does not count if the leader gets no messages
-     * from the member. If there is no leader, a node in an election takes the leader's place in
-     * this check, since it also contacts all voters.
+     * The condition of a member that did not answer the status request: {@code UNREACHED} if
+     * another node is connected to it, otherwise {@code DOWN}. Connections to a machine that lost
+     * power stay open for a long time, so the member is also down if the leader gets no messages
+     * from it. If there is no leader, a node in an election takes the leader's place in this check,
+     * since it also contacts all voters.
      */
     private Condition conditionWithoutStatus() {
         Optional<StatusReply> witness =

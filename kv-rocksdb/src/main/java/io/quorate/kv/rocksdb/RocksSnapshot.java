@@ -19,7 +19,10 @@ final class RocksSnapshot implements StateSnapshot {
     /** Makes the store durable up to the snapshot. */
     interface Durability {
         /**
-         * @param isFlushed whether the flush that began with the snapshot is known to be done
+         * Makes the store durable up to {@code position}.
+         *
+         * @param isFlushed whether the memtable flush that started when the snapshot was taken is
+         *     known to have finished
          */
         void ensure(long position, boolean isFlushed) throws IOException;
     }

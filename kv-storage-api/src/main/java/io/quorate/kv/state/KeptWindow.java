@@ -6,12 +6,13 @@ package io.quorate.kv.state;
  *
  * @param versionsMax how far below the newest version a version may be read
  * @param bytesMax the maximum size of all changes above the oldest readable version, including the
- *     values that they wrote or deleted (before the {@link VersionedStore#UPGRADE}: the values that
- *     they replaced). If it is exceeded, the oldest readable version moves up
+ *     values that they wrote or deleted. Until the state has applied the {@link
+ *     VersionedStore#UPGRADE} command, the values that they replaced count instead. If the limit is
+ *     exceeded, the oldest readable version moves up
  */
 public record KeptWindow(long versionsMax, long bytesMax) {
 
-    /** 100,000 versions, 64 MiB. */
+    /** The default limits of the history: 100,000 versions and 64 MiB. */
     public static final KeptWindow DEFAULT = new KeptWindow(100_000, 64L << 20);
 
     public KeptWindow {

@@ -30,8 +30,9 @@ public final class OverdueException extends RuntimeException {
     }
 
     /**
-     * Whether the overdue keys are gone in a state. A table hides a key once the group's time
-     * reaches its deadline; a client column family keeps it until it is deleted.
+     * Whether the overdue keys that the read encountered are gone in {@code state}, so that the
+     * read can be repeated. A program's table hides a key once the group's time reaches its
+     * deadline; a client column family keeps the key until it is deleted.
      */
     public boolean isSettledBy(Deadlines state) {
         return (state.timeMillis() >= inTable || state.next() > inTable)

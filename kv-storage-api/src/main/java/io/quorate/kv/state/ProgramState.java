@@ -60,9 +60,9 @@ public final class ProgramState {
     }
 
     /**
-     * Sets the function that maps a program's name to the version that a call would run now, if
-     * that is known. This lets queries use a new version as soon as all members have it, instead of
-     * only after its first call.
+     * Sets the function that maps a program's name to the program version that a call would run
+     * now, if that is known. This lets queries use a new version as soon as all members have it,
+     * instead of only after a command has called that version.
      */
     public void setNextVersions(Function<String, Optional<ProgramId>> byName) {
         programQueries.setNextVersions(byName);
@@ -74,8 +74,8 @@ public final class ProgramState {
     }
 
     /**
-     * The programs that the group has called, by name. The pseudo-program {@link LimitedCall#ID} is
-     * included, once it has been used.
+     * The programs that the group has called, by name. The pseudo-program {@link LimitedCall#ID},
+     * which wraps calls that have a work limit, is included once it has been used.
      */
     public Map<String, ProgramUse> used() {
         return versions.used();
@@ -89,7 +89,7 @@ public final class ProgramState {
         return versions.awaited();
     }
 
-    /** The deadlines of the stored state. */
+    /** The group's time and the next deadlines at which keys expire, as of the stored state. */
     public Deadlines deadlines() {
         return deadlines;
     }
@@ -112,8 +112,8 @@ public final class ProgramState {
     }
 
     /**
-     * Publishes the deadlines to other threads. Call this after the changes are stored, when
-     * queries can see them.
+     * Publishes the key deadlines and the programs' wake times to other threads. Call this after
+     * the changes are stored, when queries can see them.
      */
     void publish(long groupMillis) {
         storedWakeTimes = wakeTimes.all();

@@ -74,8 +74,8 @@ final class Queries {
     }
 
     /**
-     * The current value of a key. Opens a view only if a write of the key or a restore is in
-     * progress.
+     * The current value of a key. Usually reads the store directly; opens a consistent {@link
+     * StateView} only if a write of the key or a restore is in progress.
      */
     Optional<Bytes> get(String family, Bytes key) {
         Validity before = validity;

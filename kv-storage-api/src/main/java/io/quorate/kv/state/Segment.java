@@ -48,8 +48,8 @@ final class Segment {
     private final int[] previous;
 
     /**
-     * For each write, the offsets of its key and its image in {@link #data}. The last used element
-     * is the end of the data.
+     * For each write, the offsets in {@link #data} of its key and of its old or new value ({@link
+     * Write#image}). The last used element is the end of the data.
      */
     private final int[] offsets;
 
@@ -158,8 +158,9 @@ final class Segment {
     }
 
     /**
-     * Compares the key of the write at {@code index} with {@code key} in the column family {@code
-     * incarnation}: by column family, then by bytes.
+     * Compares the key of the write at {@code index} with {@code key}, whose column family is
+     * identified by {@code incarnation}, the version that created it. Orders by column family, then
+     * by bytes.
      */
     int compare(int index, long incarnation, Bytes key) {
         int byFamily = Long.compare(incarnations[index], incarnation);

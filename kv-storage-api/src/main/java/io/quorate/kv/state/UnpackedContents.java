@@ -51,9 +51,9 @@ public final class UnpackedContents implements KvContents {
     }
 
     /**
-     * Expands the packs in a stream of entries. It relies on the key order in {@link
-     * Layout#FAMILY}: packed metadata, column families, history, metadata, and finally
-     * before-images.
+     * Expands each {@link HistoryPack} in a stream of entries into separate entries. It relies on
+     * the key order in {@link Layout#FAMILY}: packed metadata, column families, history, metadata,
+     * and finally before-images.
      */
     private static final class Unpacker implements Visitor {
         private final Visitor target;

@@ -69,7 +69,9 @@ final class ConfigSchema {
 
     static final String MEMBERS = "cluster.members";
 
-    /** Matches an unknown key that looks like the address of a protocol. */
+    /**
+     * Matches an unknown config key that looks like the setting for a client protocol's address.
+     */
     private static final Pattern PROTOCOL_KEY =
             Pattern.compile("(?:server\\.|quorate_server_)?([a-z][a-z0-9-]*)_(?:listen|address)");
 
@@ -369,7 +371,7 @@ final class ConfigSchema {
         }
     }
 
-    /** The settings of a member, by their key in its table. */
+    /** The settings of one member, by their key within that member's table in the config file. */
     Map<String, Setting> memberSettings() {
         return members;
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The dialect that lists replicas as numbered tables in {@code consensus.replicas} or {@code
- * consensus.cluster}, each with a host and two ports.
+ * The config file dialect that lists replicas as numbered tables in {@code consensus.replicas} or
+ * {@code consensus.cluster}, each with a host and two ports.
  */
 final class NumberedReplicas implements Form {
 

@@ -52,7 +52,7 @@ final class CallPaths {
     }
 
     /**
-     * The path for one protocol.
+     * Builds the chain of services that the calls of one client protocol pass through.
      *
      * @param callers the members' addresses for that protocol
      * @param main their addresses for the main protocol, over which calls are forwarded

@@ -35,8 +35,9 @@ record OwnAddresses(NodeConfig config, OpenPorts ports) {
     }
 
     /**
-     * The address to announce, given the one that the config lists for this member; empty if that
-     * has no port. It takes precedence over the listen address, since it may be that of a proxy.
+     * The address to announce to peers, derived from {@code address}, which the config lists for
+     * this member; empty if {@code address} has no port. It takes precedence over the listen
+     * address, since it may belong to a proxy.
      */
     private Optional<String> configured(String address) {
         return HostPort.findLenient(address)

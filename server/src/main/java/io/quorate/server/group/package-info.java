@@ -1,6 +1,6 @@
 /**
  * The parts of the replicated key-value group: its store, state machine, engine and database. The
- * parts that all groups of a node would share are in {@code node}.
+ * parts that belong to the node as a whole are in the package {@code node}.
  */
 @NullMarked
 package io.quorate.server.group;

@@ -146,7 +146,7 @@ public final class Commands {
     }
 
     /**
-     * The fault of a request.
+     * The fault that {@code request} asks to inject.
      *
      * @throws KvException if it is invalid
      */

@@ -54,7 +54,8 @@ final class Container implements AutoCloseable {
         try {
             context.start();
             T bean = context.getBean(root);
-            // Creates the services that the root does not depend on.
+            // Creates the services that the root bean does not depend on, and collects all
+            // services.
             context.getBeansOfType(NodeService.class).forEach(this::add);
             services.forEach(NodeService::start);
             return bean;

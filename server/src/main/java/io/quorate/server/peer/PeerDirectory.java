@@ -37,7 +37,9 @@ public final class PeerDirectory {
 
     private static final int ADDRESS_LENGTH_MAX = 300;
 
-    /** A peer's last report of the fields that change while it runs. */
+    /**
+     * The latest {@link NodeInfo} from a peer, kept for the fields that change while the peer runs.
+     */
     private record Report(NodeInfo info, long receivedNanos) {}
 
     private final NodeId self;
@@ -180,13 +182,17 @@ public final class PeerDirectory {
                 .map(Report::info);
     }
 
-    /** Adds a callback for each clock reading that arrives. It runs on the scheduler. */
+    /**
+     * Adds a callback that receives each clock reading that a peer reports, with that peer's ID.
+     * The callback runs on the scheduler.
+     */
     public void onClock(BiConsumer<NodeId, Long> listener) {
         clockListeners.add(listener);
     }
 
     /**
-     * Records the fields that a peer has reported, and keeps the others.
+     * Records the fields that a peer has reported in {@code info}. Fields that it lacks keep their
+     * earlier values.
      *
      * @param connection the {@link PeerLink#connects} of the connection that carried the request
      * @throws io.quorate.kv.KvException if a feature is invalid; nothing is recorded then

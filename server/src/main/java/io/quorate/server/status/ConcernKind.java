@@ -12,7 +12,10 @@ public enum ConcernKind {
     TLS_FILES,
     /** The changed users file cannot be used, so the node keeps the previous users. */
     USERS_FILE,
-    /** The changed file of the node's token cannot be used, so the node keeps the previous one. */
+    /**
+     * The file with this node's token has changed and cannot be used, so the node keeps the
+     * previous token.
+     */
     NODE_TOKEN,
     /** The node refuses clients, because it lacks connections or memory for them. */
     CLIENT_LIMIT,

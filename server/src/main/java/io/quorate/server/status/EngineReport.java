@@ -9,7 +9,10 @@ import java.util.function.Function;
 /** The engine's part of the status, which differs between a member and a standalone node. */
 public interface EngineReport extends StatusPart {
 
-    /** The positions, leader, members and links: cheap enough to be sampled every second. */
+    /**
+     * A partial status, with only the log positions, the leader, the members and the links to
+     * peers. It is cheap enough to be sampled every second.
+     */
     StatusReply progress();
 
     /**

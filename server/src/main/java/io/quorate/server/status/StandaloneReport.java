@@ -13,7 +13,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reports the engine of a standalone node, which shows no members and no consensus. */
+/**
+ * The engine's part of a standalone node's status, which has no members and no consensus details.
+ */
 @Singleton
 @Standalone
 @Order(Ordered.HIGHEST_PRECEDENCE)

@@ -51,7 +51,7 @@ public record SearchReport(
         return lines;
     }
 
-    /** The proven result, in one sentence. */
+    /** What the search has found or proved, in one sentence. */
     public String verdict() {
         if (broken.isPresent()) {
             return "after " + schedule.size() + " steps a rule is broken: " + broken.get();

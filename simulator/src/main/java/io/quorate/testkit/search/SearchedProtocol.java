@@ -52,8 +52,8 @@ public interface SearchedProtocol<M, V> extends CoreFactory<M> {
     void checkDurable(List<V> recovered, Facts facts);
 
     /**
-     * Triggers an election timeout at a node that does not lead. If the node first asks whether it
-     * could win (pre-vote), this method grants that.
+     * Triggers an election timeout at a node that does not lead. If the node begins its election
+     * with a pre-vote, this method also makes that pre-vote succeed.
      */
     void timeOut(SearchedNode<M> node);
 
@@ -65,7 +65,10 @@ public interface SearchedProtocol<M, V> extends CoreFactory<M> {
         node.take(new Input.Tick<>());
     }
 
-    /** Whether to deliver this message. False for messages that only help with timing. */
+    /**
+     * Whether the search delivers this message. False for messages that affect only when things
+     * happen, such as pre-vote requests and their replies.
+     */
     default boolean isBrought(M message) {
         return true;
     }

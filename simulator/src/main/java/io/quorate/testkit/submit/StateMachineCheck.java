@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  *
  * <p>The check fails if replicas differ in a result or a field after the same commands, or a
  * snapshot does not restore every field. Mark fields that are not part of the state {@code
- * transient}, or name the state with {@link #comparing}. Commands may have up to 3,900 bytes.
+ * transient}, or say what to compare with {@link #comparing}. Commands may have up to 3,900 bytes.
  *
  * @param <S> the state machine's class
  */
@@ -54,7 +54,7 @@ public final class StateMachineCheck<S extends StateMachine> {
 
     /**
      * Like {@link #of}, but for any state machine, with commands as bytes. If the state is on disk,
-     * give each machine a new folder, and name the state with {@link #comparing}.
+     * give each machine a new folder, and use {@link #comparing} to say what to compare.
      */
     public static <S extends StateMachine> StateMachineCheck<S> ofBytes(
             Supplier<S> machines, Function<Random, Bytes> commands) {
@@ -82,15 +82,16 @@ public final class StateMachineCheck<S extends StateMachine> {
         return new StateMachineCheck<>(new Subject<>(subject.machines(), view, subject.commands()));
     }
 
-    /** Runs ten worlds; see {@link #check(long, int)}. */
+    /** Runs ten simulations, each with its own seed; see {@link #check(long, int)}. */
     public void check() {
         check(1, DEFAULT_WORLDS);
     }
 
     /**
-     * Runs the worlds of {@code count} seeds from {@code firstSeed} on, taking the engines in turn.
+     * Runs one simulation for each of {@code count} seeds from {@code firstSeed} on, taking the
+     * engines in turn.
      *
-     * @throws AssertionError at the first world that breaks a rule, with its seed and the rule
+     * @throws AssertionError at the first simulation that breaks a rule, with its seed and the rule
      */
     public void check(long firstSeed, int count) {
         if (count < 1) {

@@ -115,9 +115,9 @@ final class SubmittingProcess implements SimServer.Instance {
     }
 
     /**
-     * Whether no submit can succeed, because a node is down for good and no submit has succeeded
-     * yet. In a group that has already applied proposed commands, the first submit needs every
-     * member to be up.
+     * Whether this process cannot be expected to complete a submit: none has succeeded yet, and a
+     * node is down for good. In a group that has already applied proposed commands, the first
+     * submit needs every member to be up, to confirm that all of them support sessions.
      */
     private boolean isExcused() {
         return host.isAnyNodeLost() && requests.acknowledged() == 0;

@@ -14,7 +14,10 @@ public record KeySpan(Bytes key, Bytes rangeEnd) {
     /** The end of a range without an upper bound: one zero byte, as in etcd. */
     public static final Bytes NO_END = Bytes.wrap(new byte[1]);
 
-    /** The span of all keys. It can start at a zero byte, since no key is empty. */
+    /**
+     * The span of all keys. It starts at the key of one zero byte (the same bytes as {@link
+     * #NO_END}), which is the smallest key, since no key is empty.
+     */
     public static final KeySpan ALL = new KeySpan(NO_END, NO_END);
 
     public static KeySpan of(Bytes key) {

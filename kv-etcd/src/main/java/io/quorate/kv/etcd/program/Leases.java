@@ -30,15 +30,17 @@ final class Leases {
 
     /**
      * This long before a lease deadline, the program's timer starts to fire frequently, to detect
-     * outages. An outage that began earlier is underestimated, but if it lasts until the deadline,
-     * the grace period is still {@link #GRACE_MILLIS_MAX}.
+     * outages. The length of an outage that began before that point is underestimated. But if it
+     * lasts until the deadline, its measured part alone earns the full grace period, {@link
+     * #GRACE_MILLIS_MAX}.
      */
     private static final long NEAR_MILLIS = 14_000;
 
     /**
-     * If the program's timer fires more than this late, that counts as an outage. So an undetected
-     * outage lasts at most this long plus {@link #HEARTBEAT_MILLIS}. Even the shortest lease
-     * survives such an outage if its client renews it after a third of its TTL.
+     * If the program's timer fires more than this late, the cluster is taken to have had an outage,
+     * and leases get a grace period. An undetected outage thus lasts at most this long plus {@link
+     * #HEARTBEAT_MILLIS}. Even the shortest lease survives such an outage if its client renews it
+     * after a third of its TTL.
      */
     private static final long LATE_MILLIS = 800;
 

@@ -28,7 +28,7 @@ public sealed interface Result {
      * The result of reading the first keys of a span.
      *
      * @param revision the store's revision at the time of the read
-     * @param place the state that was read
+     * @param place the position in the history whose state was read
      * @param entries the matching entries, sorted and limited
      * @param count the number of keys read, before filters and limit
      * @param matches the number of keys that passed the filters

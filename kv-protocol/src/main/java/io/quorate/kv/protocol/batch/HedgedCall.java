@@ -145,8 +145,8 @@ final class HedgedCall<A> {
         } else if (!isOutcomeUnknown()) {
             fail(why.toBuilder());
         } else if (unanswered == 0 && why.getCode().startsWith(KvErrorCode.INVALID)) {
-            // The request is refused as invalid, so no retry can reveal whether an earlier attempt
-            // took effect. Give up now, since other writes are waiting.
+            // This attempt was refused as invalid, as every retry would be, so no retry can reveal
+            // whether an earlier attempt took effect. Give up now, since other writes are waiting.
             fail(why.toBuilder().setOutcomeUnknown(true));
         } else if (!anyUnknown) {
             // The outcome is unknown only because attempts are still in flight, so wait for them.
