@@ -125,8 +125,8 @@ final class StatusBoard {
     /**
      * Polls the core's status if the cached one is too old.
      *
-     * @param changed whether the core emitted events in the current batch, in which case the status
-     *     is refreshed at once
+     * @param changed whether to poll in any case, because the core has emitted events in the
+     *     current batch or the replica is asleep
      */
     void refresh(boolean changed) {
         long now = clock.nanoTime();
