@@ -35,7 +35,7 @@ public record Fault(Kind kind, Optional<Operation> on, double probability, Durat
         RANGE,
         READ_VERSION,
         COLUMN_FAMILIES,
-        /** A page of a watch. */
+        /** The read of a watch's next batch of changes. */
         WATCH
     }
 

@@ -31,7 +31,10 @@ public final class SessionTable {
     /** The group's time is capped at this, so that adding a timeout cannot overflow. */
     private static final long TIME_MILLIS_MAX = 1L << 60;
 
-    /** Receives the changes of the table, except new outcomes, which the owner stores itself. */
+    /**
+     * Receives the changes of the table, in order to persist them. New outcomes are not reported:
+     * the code that adds them stores them itself.
+     */
     public interface Changes {
         /** The session is new, or its {@link Session#encode record} has changed. */
         void putSession(Session session);

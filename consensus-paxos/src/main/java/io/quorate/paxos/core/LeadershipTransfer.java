@@ -79,8 +79,8 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Sends the first {@link LeadNow}. Called once all proposals are chosen and the lease has
-     * ended.
+     * Sends {@link LeadNow} to the target, unless it was sent already. Called once all proposals
+     * are chosen and this leader's lease has ended.
      */
     void proposalsAreChosen(Leadership leading, Effects<PaxosMessage> effects) {
         long ballot = leading.ballot();

@@ -156,8 +156,9 @@ public final class Quorums {
     }
 
     /**
-     * Whether half of an even number of voters is enough to accept, under the rule {@code
-     * majority}.
+     * Whether exactly half of this many voters form an accept quorum under the rule {@code
+     * majority}. With an even number, any half overlaps every majority, and so every prepare
+     * quorum.
      */
     private static boolean isHalfEnough(int voters) {
         return voters % 2 == 0 && voters >= 4;

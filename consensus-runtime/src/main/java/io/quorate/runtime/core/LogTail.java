@@ -8,7 +8,9 @@ import java.util.function.LongUnaryOperator;
  */
 public final class LogTail {
 
-    /** The maximum total size of the retained entries. */
+    /**
+     * The maximum total size of the log entries that are retained although a snapshot covers them.
+     */
     public static final long BYTES_MAX = 32 << 20;
 
     private LogTail() {}

@@ -53,7 +53,10 @@ final class GenerationMachine implements StateMachine {
     /** The highest position that the engine has applied, skipped or restored. */
     private long lastPosition;
 
-    /** The position of the last command applied to the wrapped state machine, or an upper bound. */
+    /**
+     * The position of the last command applied to the wrapped state machine. After a start or a
+     * restore it may be higher, since only the state's own position is known then.
+     */
     private long lastCommand;
 
     /**
@@ -291,7 +294,8 @@ final class GenerationMachine implements StateMachine {
     public void close() {}
 
     /**
-     * A placeholder at position 0. It is older than any stored snapshot, so the engine discards it.
+     * The snapshot that the engine gets while the generation is closed: a placeholder at position
+     * 0. It is older than any stored snapshot, so the engine discards it.
      */
     private static final class NoSnapshot implements StateSnapshot {
         @Override

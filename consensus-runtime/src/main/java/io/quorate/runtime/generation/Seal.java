@@ -35,8 +35,8 @@ sealed interface Seal {
      *
      * @param engine the next engine
      * @param settings see {@link Generation#settings}
-     * @param asked the members when the leader checked that they can run the next engine, including
-     *     those that were excluded from that check
+     * @param asked all members at the time when the leader checked that they can run the next
+     *     engine, including any that were exempted from that check
      */
     record Close(String engine, Map<String, String> settings, List<NodeId> asked) implements Seal {}
 

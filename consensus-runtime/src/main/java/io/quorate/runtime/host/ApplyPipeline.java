@@ -147,7 +147,8 @@ final class ApplyPipeline {
     }
 
     /**
-     * Marks the running batch as finished. Called on the loop lane after {@code onApplied}.
+     * Marks the running batch as finished. Called on the loop lane, once the state machine has
+     * applied the batch.
      *
      * @return whether the applied position has advanced; false if a newer snapshot was installed in
      *     the meantime

@@ -46,7 +46,9 @@ final class ReadTable {
         release(id, position, applied, () -> true);
     }
 
-    /** Sets the read index of a read that is valid only while {@code lease} returns true. */
+    /**
+     * Sets the read index of a lease read, which is valid only while {@code lease} returns true.
+     */
     void release(long id, long position, long applied, BooleanSupplier lease) {
         Released read = new Released(position, id, lease);
         if (position <= applied) {

@@ -5,12 +5,12 @@ package io.quorate.runtime.host;
  * allows to be postponed, and delivers them before the next input.
  *
  * <p>Invariant: when a core has received {@code n} ticks after an input, at least {@code n - 1}
- * tick intervals have passed. A leader's lease relies on this, because followers count their
- * promises in ticks.
+ * tick intervals have passed. A leader's lease relies on this: a follower that hears from the
+ * leader promises not to help elect another one for a time, and counts that time in ticks.
  *
  * <p>Invariant: after a pause, such as a long garbage collection, a core receives no more ticks at
- * once than {@link #sleep} allowed to be postponed. So it does not blame its peers for the time in
- * which it was not running.
+ * once than {@link #sleep} allowed to be postponed. So it does not suspect its peers because of the
+ * time in which it was not running.
  */
 final class Ticks {
 
@@ -53,8 +53,8 @@ final class Ticks {
     }
 
     /**
-     * Returns and consumes the ticks that are due. Call it after the inputs of the batch have been
-     * dequeued.
+     * Returns the number of ticks that are due, and counts them as delivered. Call it after the
+     * loop lane has dequeued the inputs of its current batch.
      */
     synchronized long due() {
         if (isSuspended) {

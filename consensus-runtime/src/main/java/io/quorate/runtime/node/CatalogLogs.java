@@ -21,7 +21,10 @@ import java.util.function.Function;
 record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>> ofEngine)
         implements LogDirectory {
 
-    /** The group that a log belongs to; see {@code GenerationStorage}. */
+    /**
+     * The group that a log belongs to. A log's name combines the numbers of its group and its
+     * generation; see {@code GenerationStorage}.
+     */
     static int groupOf(int name) {
         return name % (ReplicaNode.GROUP_MAX + 1);
     }
@@ -73,7 +76,10 @@ record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>
                 + ". If none has these data, name the group in removeGroups of this node's builder";
     }
 
-    /** True for the log of a generation that has not started yet. */
+    /**
+     * Whether the log belongs to a generation that has not started yet. Such a log is not in use,
+     * but must keep its records.
+     */
     @Override
     public boolean isKept(int stored) {
         return catalog.all().stream()

@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work that a node does once for all its groups: the boot handshake, heartbeats, wake-ups,
- * balancing, the log's budget and changes of members. It runs on the node's own loop lane.
+ * The work that a node does once for all its groups: the handshake with its peers after a boot,
+ * heartbeats, waking groups, balancing leaders, limiting the size of the log, and changes of
+ * members. It runs on the node's own loop lane.
  */
 final class NodeLoop {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
@@ -83,7 +84,8 @@ final class NodeLoop {
     }
 
     /**
-     * Records this boot, and starts to listen and to tick. Call it before the transport is started.
+     * Durably records this boot, for the {@link NodeHandshake} that detects a wiped or rolled-back
+     * storage, and starts to listen and to tick. Call it before the transport is started.
      */
     void start() {
         handshake.begin(node.storage().batches());

@@ -77,8 +77,8 @@ final class WakeWindow {
             size = Math.min(SIZE_MAX, size + 1);
         } else if (each.ticks >= PROMPT_TICKS) {
             each.isRated = true;
-            // Halve only for a group that was woken after the last halving: the delay of an earlier
-            // group was caused by the old, larger window.
+            // Halve the window only if this group was woken after the last halving. If it was woken
+            // before, its late response was caused by the old, larger window.
             if (each.ticks <= ticksSinceHalved) {
                 size = Math.max(SIZE_MIN, size / 2);
                 ticksSinceHalved = 0;

@@ -23,7 +23,10 @@ public interface LogDirectory {
     /** The storage's number for a log; empty if it is not in use. */
     OptionalInt stored(int name);
 
-    /** A number that distinguishes a log from earlier logs with the same name. Never negative. */
+    /**
+     * A number that distinguishes the log called {@code name} from earlier logs that had the same
+     * name. Never negative.
+     */
     int tag(int name);
 
     /**

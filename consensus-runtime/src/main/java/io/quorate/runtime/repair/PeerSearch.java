@@ -24,7 +24,10 @@ final class PeerSearch<P extends Missing> {
 
     private static final long RETRY_NANOS = 300_000_000L;
 
-    /** Retries back off up to this, since each one makes a slow peer search its log again. */
+    /**
+     * The longest delay between retries of a request. The delay grows, since each retry makes a
+     * slow peer search its log again.
+     */
     private static final long RETRY_NANOS_MAX = 4 * RETRY_NANOS;
 
     /**
@@ -177,7 +180,7 @@ final class PeerSearch<P extends Missing> {
         cursor.dueNanos = now;
         cursor.retryNanos = RETRY_NANOS;
         // During the first pass through a peer's log, each reply counts as progress, even if it has
-        // none of the missing commands.
+        // none of the missing commands. Progress postpones the fallback to a snapshot.
         progressNanos = cursor.hasEnded ? progressNanos : now;
         if (cursor.lsn == 0) {
             cursor.hasEnded = true;
@@ -188,8 +191,9 @@ final class PeerSearch<P extends Missing> {
     }
 
     /**
-     * Ends the back-off of all searches. A request lists only the first missing commands, so after
-     * any progress the next request may list commands that no peer has searched for yet.
+     * Ends the back-off of all searches for missing commands. A request to a peer lists only the
+     * first few of them, so after any progress the next request may list commands that no peer has
+     * searched for yet.
      */
     private void resetBackoffs() {
         cursors.values().forEach(cursor -> cursor.backoffNanos = 0);

@@ -54,8 +54,8 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
     }
 
     /**
-     * The engines whose logs a repair must know. Empty for a third-party factory, which may keep
-     * further logs in the storage that a repair would drop.
+     * The engines that may have written to the storage, whose log formats a repair needs. Empty for
+     * a third-party factory, which may keep further logs in the storage that a repair would drop.
      */
     private static Optional<Engines> enginesOf(Optional<EngineFactory> factory) {
         if (factory.isEmpty()) {

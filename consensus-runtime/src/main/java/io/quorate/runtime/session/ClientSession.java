@@ -60,7 +60,7 @@ final class ClientSession {
         return nowMillis - confirmedMillis;
     }
 
-    /** Returns the command's sequence number. */
+    /** Adds a command to those in flight, and returns its sequence number. */
     long add(Submission submission) {
         Invariant.check(hasRoom(), "command %d is added to the full session %d", last + 1, id);
         inFlight.put(++last, submission);

@@ -145,14 +145,15 @@ final class Deduplicator {
     }
 
     /**
-     * Applies the call in the first decision, together with the following calls of the same {@link
-     * Run}.
+     * Applies {@code call}, which is the command of the first decision. The calls in the next
+     * decisions are applied with it if they form one {@link Run}.
      *
      * @return the outcomes of the applied calls, whose sequence numbers are consecutive
      */
     private List<Bytes> call(SessionCommand.Call call, List<Decision> decisions, State state) {
         Decision decision = decisions.get(0);
-        // Skipping the call would let this replica diverge from those that have the sessions.
+        // Stop rather than skip the call: skipping it would let this replica diverge from the
+        // replicas that still have the sessions.
         Invariant.check(
                 isInUse(),
                 "position %d uses session %d, but the state has lost its session rows",
@@ -188,8 +189,8 @@ final class Deduplicator {
 
     /**
      * How many calls, starting with {@code first}, can be executed as one batch. The batch ends
-     * before a command that is not the next call of the same run, was already executed, or is
-     * outside the session's window.
+     * before a command that is not the next call of the same {@link Run}, was already executed, or
+     * has a sequence number outside the range that the session allows.
      */
     private int runLength(
             SessionCommand.Call first, SessionTable.Session session, List<Decision> decisions) {
@@ -203,11 +204,14 @@ final class Deduplicator {
         return length;
     }
 
-    /** Executes calls that differ only in their sequence numbers and their commands. */
+    /**
+     * Executes the calls of one {@link Run}, which differ only in their sequence numbers and their
+     * commands.
+     */
     private List<Bytes> executeRun(SessionCommand.Call first, List<Decision> run, State state) {
-        // Advance once per call in the run; that is already done for the first. Each advance
-        // removes some expired sessions and idempotency keys, and the result must not depend on
-        // batching.
+        // Call advance() once for each call in the run; that is already done for the first. Each
+        // advance() removes a few expired sessions and idempotency keys, and the resulting state
+        // must not depend on batching.
         for (int i = 1; i < run.size(); i++) {
             advance(first.timeMillis());
         }

@@ -90,7 +90,8 @@ final class Route {
     }
 
     /**
-     * Explains a timeout: by the last refusal if there is one, and otherwise by the engine's state.
+     * Explains why a command timed out: returns {@code refusal}, the reason for which it was last
+     * refused, or if that is empty, a description of the engine's state.
      */
     String explain(String refusal) {
         if (!engine.status().membership().contains(self)) {

@@ -70,7 +70,7 @@ final class SessionProposer {
             return engine.proposeAll(commands);
         }
         // A linearizable read brings the local state up to date. That state then shows whether the
-        // group has already applied plain commands or opened a session.
+        // group has already opened a session, or applied commands that were proposed without one.
         return engine.read(ReadMode.LINEARIZABLE)
                 .thenCompose(
                         read -> {
@@ -88,10 +88,11 @@ final class SessionProposer {
     }
 
     /**
-     * Whether an earlier decided command proves that all members support the command about to be
-     * proposed, so that they need not be checked.
+     * Whether a session command that the group has already decided proves that all members support
+     * the command about to be proposed, so that the members need not be checked.
      *
-     * @param needsRows whether that command needs stored sessions, which a no-op does not
+     * @param needsRows whether the command to be proposed needs state machines that can store
+     *     sessions, which a no-op does not
      */
     private boolean isChecked(boolean needsRows) {
         return deduplicator.isInUse() || (!needsRows && clocks.wasBlankDecided());

@@ -51,7 +51,10 @@ final class CheckpointFiles {
         return "snapshot-" + group + "-file-" + WalFormat.hex(number);
     }
 
-    /** The paths of the copies, by the names of their originals. */
+    /**
+     * The paths of the stored copies of a checkpoint's files, keyed by the names that the state
+     * machine gave those files.
+     */
     Map<String, Path> paths(CheckpointIndex index) throws IOException {
         Path directory =
                 disk.location()
@@ -86,8 +89,8 @@ final class CheckpointFiles {
     }
 
     /**
-     * Removes those of the group's copies that are unreferenced, because a crash has left them
-     * behind.
+     * Removes the files in {@code names} that no snapshot references. They are copies of checkpoint
+     * files that a crash has left behind.
      */
     synchronized void removeUnused(List<String> names) throws IOException {
         Set<String> used = uses.keySet().stream().map(this::name).collect(Collectors.toSet());

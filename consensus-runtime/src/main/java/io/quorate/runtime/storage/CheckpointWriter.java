@@ -59,8 +59,9 @@ final class CheckpointWriter implements AutoCloseable {
     }
 
     /**
-     * Copies the files durably, and returns their index. Returns empty, and keeps no copy, if the
-     * disk has no space for them or they fail the format's verification.
+     * Copies the files of {@code checkpoint} durably, and returns an index of the copies. Returns
+     * empty, and keeps no copy, if the disk has no space for them or the checkpoint's format fails
+     * to verify them.
      */
     Optional<CheckpointIndex> write(
             long position, Checkpoint checkpoint, BooleanSupplier isCancelled) throws IOException {

@@ -165,7 +165,8 @@ final class LogScan {
         for (int i = 0; i < tails.length; i++) {
             Segment later = segments.get(segment + i);
             long from = i == 0 ? at : WalFormat.FIRST_BATCH;
-            // A valid header gives the batch's size, so do not search its payload for headers.
+            // If the incomplete batch at the end of the log has a valid header, its size is known,
+            // so search for later headers only after its payload.
             long headersFrom = i == 0 ? Math.max(at, found.end()) : from;
             tails[i] = SegmentTail.of(later, from, headersFrom);
             if (tails[i].header() >= 0) {

@@ -43,7 +43,8 @@ final class LogWriter {
     boolean begin(int firstPayload) throws IOException {
         if (active == null || !fits(WalFormat.recordSize(firstPayload))) {
             // Sync the SyncedMark before switching segments: older segments may be removed
-            // afterwards, and neither of the mark's two copies may be older than a removed segment.
+            // afterwards, and neither of the mark's two copies may lag behind the contents of a
+            // removed segment.
             mark.sync(redundancy.upperBound(active == null ? 1 : active.number() + 1, false));
             mark.sync();
             Segment next = files.next();

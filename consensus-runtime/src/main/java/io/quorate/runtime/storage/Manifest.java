@@ -95,8 +95,8 @@ record Manifest(
     }
 
     /**
-     * Checks that a group's released LSN does not decrease: the released records may be gone, so
-     * the next start must not expect them.
+     * Checks that the LSN below which a group has released its records does not decrease: those
+     * records may be deleted already, so the next start must not expect them.
      */
     private static void checkReleased(int group, long before, @Nullable Long now) {
         Invariant.check(

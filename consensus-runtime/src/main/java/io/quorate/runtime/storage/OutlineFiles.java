@@ -82,8 +82,8 @@ final class OutlineFiles {
     }
 
     /**
-     * Appends an entry. If the disk is full or the file cannot be opened, skips it; {@link
-     * LogScrub} adds it later.
+     * Appends an entry to the outline file of {@code segment}. If the disk is full or the file
+     * cannot be opened, skips the entry; {@link LogScrub} adds it later.
      */
     synchronized void append(long segment, ByteBuffer entry) throws IOException {
         try {
@@ -105,8 +105,8 @@ final class OutlineFiles {
     }
 
     /**
-     * Syncs the written entries without blocking appends. If a file cannot be opened, the next call
-     * retries.
+     * Syncs the files that were appended to since the last sync, without blocking appends. If a
+     * file cannot be opened, the next call retries.
      */
     void sync() throws IOException {
         List<Long> segments = takeUnsynced();

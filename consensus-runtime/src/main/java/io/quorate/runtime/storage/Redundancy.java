@@ -32,8 +32,9 @@ interface Redundancy {
     default void logOpens(Manifest manifest) throws IOException {}
 
     /**
-     * The upper bound for the end of the log, to store in the {@link SyncedMark}. It is unknown if
-     * this storage keeps no redundant data.
+     * The highest segment that may have been written to, and whether the log was shut down cleanly,
+     * to store in the {@link SyncedMark} for a later repair. It is unknown if this storage keeps no
+     * redundant data.
      */
     default SyncedMark.UpperBound upperBound(long segment, boolean isClosed) {
         return isKept()

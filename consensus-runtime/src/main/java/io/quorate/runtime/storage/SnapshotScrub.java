@@ -167,7 +167,10 @@ final class SnapshotScrub {
         return pass.offset - before;
     }
 
-    /** Reads the next part, and returns false if the extent turns out to be damaged. */
+    /**
+     * Reads the next part of the file region that {@code pass} checks. Returns false if the region
+     * is cut short, or if it has been read completely and its checksum is wrong.
+     */
     private static boolean readNextPart(DiskFile file, Pass pass) throws IOException {
         Extent extent = pass.extent;
         long end = Math.min(extent.size(), pass.offset + STEP_BYTES);

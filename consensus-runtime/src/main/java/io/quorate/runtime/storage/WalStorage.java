@@ -102,9 +102,11 @@ public final class WalStorage implements Storage {
     }
 
     /**
-     * Like {@link #open(Disk, StorageContext, Executor)}, but deterministic.
+     * Like {@link #open(Disk, StorageContext, Executor)}, but takes an ID instead of generating a
+     * random one, so it is deterministic.
      *
-     * @param opening the {@link Storage#opening}; also the incarnation, if the storage is new
+     * @param opening the value of {@link Storage#opening}; if the storage is new, also that of
+     *     {@link Storage#incarnation}
      */
     public static WalStorage open(
             Disk disk, StorageContext context, Executor walLane, UUID opening) {

@@ -101,7 +101,9 @@ final class AdminCalls implements AutoCloseable {
         }
     }
 
-    /** Backs off after a failed change, and returns whether another attempt is allowed. */
+    /**
+     * Backs off after a failed administrative call, and returns whether another attempt is allowed.
+     */
     boolean awaitRetry(int failedAttempts, long deadlineNanos) {
         Backoff backoff = calls.backoff(RetryPolicy.Operation.ADMIN);
         if (!backoff.allowsRetry(failedAttempts)) {

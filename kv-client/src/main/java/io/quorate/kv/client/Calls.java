@@ -31,7 +31,10 @@ final class Calls implements AutoCloseable {
     private final Supplier<Duration> timeLeft;
     private final Routes routes;
 
-    /** For each pause that has not elapsed, the action that fails it when the client closes. */
+    /**
+     * For each {@link #pause} that has not elapsed, the action that fails its future when the
+     * client closes.
+     */
     private final Set<Runnable> onClose = ConcurrentHashMap.newKeySet();
 
     private final ScheduledExecutorService timer =

@@ -14,7 +14,10 @@ final class ScanStream implements KvSink<RangeReply> {
     private final String endpoint;
     private @Nullable KvStream opened;
 
-    /** The number of pages requested in addition to the initial ones. */
+    /**
+     * The number of pages requested with {@link #requestPage}, in addition to the initial pages
+     * that opening the stream requests.
+     */
     private int wanted;
 
     private boolean cancelled;

@@ -17,7 +17,10 @@ final class SequenceNumbers {
     private long last;
     private boolean assigning;
 
-    /** Completes with the next sequence number, as soon as it is within the window. */
+    /**
+     * Completes with the next sequence number, as soon as that is at most {@code
+     * SessionCall.SEQUENCES_OPEN_MAX} above {@link #acknowledged}.
+     */
     CompletableFuture<Long> next() {
         CompletableFuture<Long> number = new CompletableFuture<>();
         synchronized (this) {

@@ -3,7 +3,10 @@ package io.quorate.kv.grpc;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** Limits the calls in flight on all shared streams of one connection. Event loop only. */
+/**
+ * Limits the calls in flight on one connection, summed over its gRPC streams that each carry many
+ * calls. Event loop only.
+ */
 final class CallLimit {
 
     private final int max;
@@ -28,7 +31,8 @@ final class CallLimit {
     }
 
     /**
-     * Runs an action that resumes a stream, once the number of calls in flight is below the limit.
+     * Runs {@code stream}, a callback that resumes a paused stream, once the number of calls in
+     * flight is below the limit.
      */
     void await(Runnable stream) {
         if (!waiting.contains(stream)) {

@@ -13,7 +13,10 @@ final class DatabaseOpening {
     private final NativeDatabase db;
     private final RocksTuning tuning;
 
-    /** The families of RocksDB that the catalog does not name, by their names in RocksDB. */
+    /**
+     * The RocksDB column families that the store's {@link Catalog} does not list, keyed by their
+     * names in RocksDB.
+     */
     private final Map<String, ColumnFamilyHandle> unclaimed;
 
     private DatabaseOpening(NativeDatabase db, RocksTuning tuning) {
@@ -43,8 +46,8 @@ final class DatabaseOpening {
                 adoptEmptyFamilies(database.spareFamilies());
             }
             if (writes) {
-                // Drop the unused families: spares, and those whose creation or removal was
-                // interrupted by a crash.
+                // Drop the column families that the catalog does not list: those created in advance
+                // and never used, and those whose creation or removal was interrupted by a crash.
                 db.dropFamilies(List.copyOf(unclaimed.values()));
             }
             return database;
@@ -80,9 +83,10 @@ final class DatabaseOpening {
     }
 
     /**
-     * Turns the empty column families that the catalog does not name into spares for later
-     * creations. A crash has undone their creation, which the node will replay from its log. The
-     * replay can then use the spares, even if the disk is too full for new families.
+     * Keeps the empty column families that the {@link Catalog} does not list as spares, for reuse
+     * when a column family is created. A crash has undone their creation, which the node will
+     * replay from its log. The replay can then use the spares, even if the disk is too full for new
+     * families.
      */
     private void adoptEmptyFamilies(SpareFamilies spares) throws IOException {
         for (Map.Entry<String, ColumnFamilyHandle> family : db.found().entrySet()) {

@@ -88,8 +88,8 @@ final class StoreLocks {
     }
 
     /**
-     * As {@link #write}, but does nothing after a failed write. The caller of that write reports
-     * the failure.
+     * As {@link #write}, but does nothing if an earlier write has failed. Reporting that failure is
+     * left to the caller of the earlier write.
      */
     <T> Optional<T> writeUnlessFailed(Action<Optional<T>> write) {
         return unchecked(writing, () -> hasFailed() ? Optional.empty() : write(write));
@@ -149,7 +149,10 @@ final class StoreLocks {
         return holding(access.writeLock(), action);
     }
 
-    /** Marks the store as closed and closes its resources under all locks, unless it is closed. */
+    /**
+     * Marks the store as closed, and closes its resources under all locks. Does nothing if it is
+     * closed already.
+     */
     void closeOnce(Closeable resources) {
         unchecked(
                 writing,

@@ -15,7 +15,7 @@ final class RunFactory {
         timeOffsetMillis = millis;
     }
 
-    /** A run that is part of a command, and so has the same result on every replica. */
+    /** Creates a run of a program as part of a command. It has the same result on every replica. */
     ProgramRun ofCommand(
             KvProgram program, Draft draft, long version, long groupMillis, KvLimits limits) {
         RunClock clock = new RunClock(groupMillis, 0, timeOffsetMillis);

@@ -41,9 +41,9 @@ final class StateWriter {
     private TimeOffset timeOffset = TimeOffset.NONE;
 
     /**
-     * The copy of the time offset that other threads read. When a command changes the offset, the
-     * group's time is published first, so that readers never combine the new offset with a time
-     * from before that command.
+     * The copy of {@link #timeOffset} that other threads read. When a command changes the offset,
+     * the group's time is made visible to them first, so that they never combine the new offset
+     * with a time from before that command.
      */
     private volatile TimeOffset publishedOffset = TimeOffset.NONE;
 
@@ -308,7 +308,8 @@ final class StateWriter {
     }
 
     /**
-     * The number of unreadable versions that are still stored; see {@link VersionedStore#outdated}.
+     * The number of versions that are too old to be read, but are still stored; see {@link
+     * VersionedStore#outdated}.
      */
     int outdated() {
         return outdated;

@@ -31,7 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class Clocks implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(Clocks.class);
 
-    /** The cluster's time is corrected if it differs from the clocks by more than this. */
+    /**
+     * The cluster's time is corrected if it differs from the wall clocks of most nodes by more than
+     * this.
+     */
     static final long TOLERANCE_MILLIS = 2_000;
 
     private static final long PERIOD_MILLIS = 1_000;
@@ -43,24 +46,30 @@ public final class Clocks implements NodeService, StatusPart {
     private final ClockReadings readings;
     private final GroupTime time;
 
-    /** Whether the clock was wrong at the last comparison. Only the scheduler's thread uses it. */
+    /**
+     * Whether this node's wall clock disagreed with the other nodes' clocks at the last comparison.
+     * Only the scheduler's thread uses it.
+     */
     private boolean wasWrong;
 
     /**
-     * Whether the correction of the cluster's time is overdue, so that calls of programs stop
-     * waiting for it.
+     * Whether the cluster's time needs a correction that has taken too long. Calls of programs then
+     * stop waiting for that correction.
      */
     private volatile boolean correctionIsLate;
 
     /**
      * The last {@link TimeOffset} under which this node's estimate of the group's time had caught
-     * up with the wall clocks. Until the estimate has caught up, its lag may just be this node's
-     * downtime, so the lag is not treated as a clock jump. This field is not a boolean, because log
-     * replay may still change the offset.
+     * up with the wall clocks. Until then, the estimate may lag just because this node was down, so
+     * the lag is not treated as a forward jump of the clocks. A flag would not do: log replay may
+     * still change the offset, and the estimate must then catch up again.
      */
     private volatile TimeOffset caughtUpWith = TimeOffset.NONE;
 
-    /** The offset that was in effect when the group's time was sampled. */
+    /**
+     * The {@link TimeOffset} that was in effect when {@link #time} took its samples of the group's
+     * time. They are discarded when the offset changes.
+     */
     private volatile TimeOffset sampledWith = TimeOffset.NONE;
 
     public Clocks(NodeId self, VersionedStore store, PeerDirectory peers, Scheduler scheduler) {
@@ -115,8 +124,8 @@ public final class Clocks implements NodeService, StatusPart {
 
     /**
      * The group's time according to the wall clocks. If the clocks jump forward while this node
-     * runs, they may only be undoing earlier backward steps. So the group's time advances only by
-     * the part of the jump that exceeds those steps.
+     * runs, they may just be undoing earlier backward jumps. So the group's time advances only by
+     * the part of the forward jump that exceeds those backward jumps.
      */
     private long groupMillis(TimeOffset offset) {
         return time.withOffset(
@@ -141,8 +150,8 @@ public final class Clocks implements NodeService, StatusPart {
 
     /** The time for a command that this node proposes, in milliseconds since 1970. */
     public long commandMillis() {
-        // Require a comparison of clocks only once a program has been called. Until then, the peers
-        // may run an older build that does not report its clock.
+        // Check this node's clock against its peers' only once the group has run a program. Until
+        // then, the peers may run an older build that does not report its clock.
         return store.programs().used().isEmpty() ? groupMillis() : comparedMillis();
     }
 
@@ -170,8 +179,9 @@ public final class Clocks implements NodeService, StatusPart {
 
     /** Compares the cluster's time with the clocks as they are now. */
     TimeGap gap() {
-        // Use the same clock readings as the timestamps of commands do. Otherwise correcting the
-        // cluster's time would move the group's time too.
+        // Timestamps of commands ignore jumps of this node's wall clock, but the gap does not. So
+        // let the timestamps follow the current wall clock too. Otherwise correcting the cluster's
+        // time would move the group's time as well.
         readings.adoptOwnClock(clusterMillis() + TOLERANCE_MILLIS);
         long cluster = clusterMillis();
         long ahead = readings.beyondMajorityMillis(cluster);

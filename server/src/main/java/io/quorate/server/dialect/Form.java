@@ -11,8 +11,8 @@ import org.tomlj.TomlTable;
 public interface Form {
 
     /**
-     * The keys that one dialect accepts under two table names, such as {@code node} and {@code
-     * node_config}. They are listed under the shorter name.
+     * For each short table name, such as {@code node}, the keys that the {@link InitialMembers}
+     * dialect accepts both in that table and in its long form, such as {@code node_config}.
      */
     Map<String, List<String>> SHORTER =
             Map.of(

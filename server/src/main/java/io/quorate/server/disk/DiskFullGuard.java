@@ -29,7 +29,10 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
     private static final long PERIOD_MILLIS = 1_000;
 
-    /** A voter that has not reported its disk counts as down after this long without a message. */
+    /**
+     * A voter that has not reported whether its disk is full counts as down after this long without
+     * a message.
+     */
     private static final long DOWN_MILLIS = 3_000;
 
     private static final int RETRY_ROUNDS = 10;

@@ -26,9 +26,12 @@ record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> success
     enum Disk {
         HAS_SPACE,
         FULL,
-        /** The voter is in contact, but has not reported its disk. It counts as having space. */
+        /**
+         * The voter is in contact, but has not reported whether its disk is full. It counts as
+         * having space.
+         */
         UNKNOWN,
-        /** The voter is not in contact, so it stores nothing. */
+        /** The voter is not in contact, so it cannot store new writes. */
         DOWN
     }
 

@@ -6,7 +6,8 @@ import io.quorate.api.NodeId;
 import java.util.function.Function;
 
 /**
- * The addresses at which the members serve one client protocol. An unknown one is empty.
+ * The addresses at which the members serve one client protocol. An unknown address is the empty
+ * string.
  *
  * @param lookup returns the address of a member
  */

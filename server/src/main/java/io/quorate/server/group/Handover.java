@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Transfers leadership away from a node that is about to stop. */
 public final class Handover {
 
-    /** The timeout of the transfer. */
+    /** The longest time that a stopping node waits for its leadership transfer. */
     public static final int SECONDS_MAX = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(Handover.class);

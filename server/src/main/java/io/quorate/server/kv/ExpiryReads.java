@@ -32,8 +32,8 @@ final class ExpiryReads {
     private static final long TIMEOUT_MILLIS = 1_000;
 
     /**
-     * A time at which no key is overdue. Passing it to a query turns off the check for overdue
-     * keys.
+     * A clock reading so early that no key is past its expiry deadline. Passing it to a query turns
+     * off the check for such keys.
      */
     private static final long NO_CLOCK = 0;
 
@@ -45,7 +45,10 @@ final class ExpiryReads {
     private final LongSupplier clockMillis;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
 
-    /** The overdue keys for which the last wait timed out; null if that wait succeeded. */
+    /**
+     * Identifies the expired keys for whose deletion a read last waited in vain; null if the last
+     * such wait succeeded.
+     */
     private volatile @Nullable OverdueException stalled;
 
     ExpiryReads(VersionedStore store, KvLimits limits, LongSupplier clockMillis) {
@@ -100,7 +103,10 @@ final class ExpiryReads {
         return read(mode, reader, clockMillis, now -> state.query(call, limits, now));
     }
 
-    /** Runs a query at the time of the applied state, at which no key is overdue. */
+    /**
+     * Runs a query on the applied state as it is, without checking for keys that have expired since
+     * the last applied command.
+     */
     Bytes queryApplied(ProgramCall call) {
         return state.query(call, limits, NO_CLOCK);
     }

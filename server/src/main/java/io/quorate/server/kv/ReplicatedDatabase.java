@@ -246,8 +246,8 @@ public final class ReplicatedDatabase implements KvDatabase {
     }
 
     /**
-     * Reads a single value. Linearizable reads are batched, since running one such read costs less
-     * than handing it to a reader thread would.
+     * Reads a single value. Linearizable reads are handed to a reader thread in batches, since a
+     * hand-off costs more than the read itself.
      */
     private <T> CompletionStage<T> readPoint(ReadMode mode, Supplier<T> query) {
         return mode.equals(ReadMode.LINEARIZABLE)

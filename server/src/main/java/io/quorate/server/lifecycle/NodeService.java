@@ -21,7 +21,7 @@ public interface NodeService {
          * when they stop.
          */
         STREAMS,
-        /** The HTTP pages, which show all other parts. */
+        /** The HTTP pages, which report on all other parts of the node. */
         PAGES
     }
 

@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the engine for which an empty node creates its storage. All nodes must name the cluster's
- * first engine in their handshakes. A joining node therefore requests that name from the members,
- * since its own config may name an engine to which the cluster has changed since.
+ * first engine in their handshakes. A joining node therefore requests that name from the members:
+ * the cluster may have changed its engine, and the node's own config may name the new one.
  */
 final class FirstEngine {
 

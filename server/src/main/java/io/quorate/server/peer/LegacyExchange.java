@@ -43,8 +43,8 @@ public final class LegacyExchange {
     private static final Logger LOG = LoggerFactory.getLogger(LegacyExchange.class);
 
     /**
-     * A peer that ignores this many requests for its programs, while it sends other messages, runs
-     * a build without programs.
+     * A peer that ignores this many requests for its list of programs, while it sends other
+     * messages, is assumed to run an old build that does not support programs.
      */
     static final int IGNORED_MAX = 8;
 
@@ -123,8 +123,9 @@ public final class LegacyExchange {
     }
 
     /**
-     * Forgets a disconnected peer, and any conclusion that it runs a build without programs. Lost
-     * messages can lead to that conclusion too, and a peer that is down cannot correct it.
+     * Forgets a disconnected peer, and any assumption that it runs an old build that does not
+     * support programs. That assumption rests on unanswered requests, which may only have been
+     * lost, and a peer that is down cannot correct it.
      */
     void disconnected(NodeId id) {
         peers.remove(id);
@@ -176,8 +177,9 @@ public final class LegacyExchange {
     }
 
     /**
-     * Records the value in a message, and responds if it is a request. Requests carry the sender's
-     * value too.
+     * Records what a peer's message reports (its programs, its clock or its client addresses), and
+     * responds if the message is a request. A request carries the sender's own report, just as a
+     * response does.
      */
     private void receive(Envelope envelope) {
         Peer peer = peers.get(envelope.from());

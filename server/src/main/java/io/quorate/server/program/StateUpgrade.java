@@ -71,8 +71,8 @@ public final class StateUpgrade implements NodeService {
     private CompletionStage<Long> proposeIfPossible() {
         EngineStatus status = engine.status();
         List<NodeId> members = MemberPrograms.idsOf(status);
-        // The upgrade would delete all versions that have left the history in one step, so wait
-        // until ordinary commands have deleted them.
+        // The upgrade would delete, in a single command, all old versions that are still stored
+        // although they have left the history. So wait until ordinary commands have deleted them.
         if (store.isUpgraded()
                 || store.outdated() > 0
                 || !status.leading()

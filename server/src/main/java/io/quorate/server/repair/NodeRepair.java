@@ -109,8 +109,8 @@ public final class NodeRepair {
 
     /**
      * Repairs the log and the snapshot, and then runs {@link Rebuild#prepare}, which fetches
-     * another member's state. In this order, that state is not older than any snapshot that the
-     * repair has fetched.
+     * another member's state. This order ensures that the fetched state is not older than any
+     * snapshot that the repair has fetched.
      */
     public long rebuild() {
         try {
@@ -233,7 +233,10 @@ public final class NodeRepair {
         return report;
     }
 
-    /** Cleans up after the repair of a node that has started, and reports the repair. */
+    /**
+     * Removes what a repair has left behind (the damaged store, and the {@link DamageMark}), and
+     * reports the repair. Called once the node has started.
+     */
     void finish() {
         try {
             if (damagedStore.delete()) {

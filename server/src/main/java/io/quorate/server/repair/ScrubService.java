@@ -74,8 +74,9 @@ final class ScrubService implements NodeService, StatusPart, Scrubber.Owner {
     }
 
     /**
-     * Cuts the node off from clients and peers at once. A leader does not transfer leadership
-     * first, since its damaged log would count in quorums meanwhile.
+     * Cuts the node off from clients and peers at once, because of {@code damage}. A leader does
+     * not transfer leadership first, since its damaged log would count in quorums during the
+     * transfer.
      */
     @Override
     public void withdraw(ConsensusError damage) {

@@ -216,8 +216,9 @@ final class ChangingEngines implements EngineExtension {
     }
 
     /**
-     * Requests that all nodes become members, concurrently with an engine change. This tests
-     * members that join without the engine change having checked that they have the new engine.
+     * Requests that all nodes become members, concurrently with an engine change. An engine change
+     * first checks that every member can run the new engine, so this tests nodes that join after
+     * that check.
      */
     private void addAllNodes(SimProcess at, SwitchableEngine engine) {
         Consumer<Membership> onConfirmed = onMembershipRequested(engine);

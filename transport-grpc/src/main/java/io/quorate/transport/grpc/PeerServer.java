@@ -124,8 +124,8 @@ final class PeerServer {
     }
 
     /**
-     * Runs calls of peers on the event loop, and all other calls on workers so that they cannot
-     * block it.
+     * Runs calls from peers on the event loop, and all other calls on {@code workers}, where they
+     * cannot block the event loop.
      */
     private record Executors(Executor workers) implements ServerCallExecutorSupplier {
         @Override

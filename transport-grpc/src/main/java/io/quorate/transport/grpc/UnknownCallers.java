@@ -43,7 +43,10 @@ final class UnknownCallers extends ChannelInboundHandlerAdapter {
         context.fireChannelRead(channel);
     }
 
-    /** Exempts a connection from the limit, since a peer has completed the handshake on it. */
+    /**
+     * Stops counting a connection against the limit on unidentified connections, since a peer has
+     * completed the handshake on it.
+     */
     void admitted(Attributes connection) {
         SocketAddress remote = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
         channels.removeIf(channel -> Objects.equals(channel.remoteAddress(), remote));

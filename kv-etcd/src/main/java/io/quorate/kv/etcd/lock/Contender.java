@@ -86,9 +86,9 @@ final class Contender<R> {
     }
 
     /**
-     * Builds the transaction that puts the contender's key, and reads that key and the oldest key
-     * of the queue. If the key exists already, as after a retried call, it keeps its position in
-     * the queue, and is written only if its value differs.
+     * Builds the transaction that joins the queue of waiters: it puts this contender's key, and
+     * reads that key and the oldest key of the queue. If the key exists already, as after a retried
+     * call, it keeps its position in the queue, and is written only if its value differs.
      */
     private TxnRequest joining(ByteString key, long lease) {
         TxnRequest.Builder putIfChanged =

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds the next {@link Observation} of an election. It reads the queue at the revision of each
- * change, so it misses a leader or a value only if that revision has been compacted.
+ * Finds the next change of an election's leader or of its value, as an {@link Observation}. It
+ * reads the election's {@link KeyQueue} at the revision of each change, so it misses a leader or a
+ * value only if that revision has been compacted.
  */
 final class LeaderSearch {
 

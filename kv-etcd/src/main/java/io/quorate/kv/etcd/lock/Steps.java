@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the requests of one call of Lock or Election, one after another, until its result is
- * complete or cancelled.
+ * Runs the key-value requests that make up one call of etcd's Lock or Election service, one after
+ * another, until the call's result is complete or cancelled.
  *
  * @param <R> the result
  */
@@ -45,7 +45,10 @@ final class Steps<R> {
         return result;
     }
 
-    /** Continues after a request. If it fails, or {@code next} throws, the result fails. */
+    /**
+     * Passes the response of {@code request} to {@code next}. If the request fails, or {@code next}
+     * throws, {@link #result()} fails.
+     */
     <V> void after(CompletableFuture<V> request, Consumer<V> next) {
         request.thenAccept(
                         value -> {

@@ -60,8 +60,9 @@ final class Operations {
     }
 
     /**
-     * The state that an operation reads. It includes earlier changes of the same transaction, but
-     * not an unfinished deletion.
+     * The state that an operation reads. It includes earlier changes of the same transaction. While
+     * a deletion of keys that takes several steps is under way, it is the state before that
+     * deletion.
      */
     private Place visible() {
         return head.deletion.isPresent() ? head.present() : head.next();
