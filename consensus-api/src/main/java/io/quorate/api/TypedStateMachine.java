@@ -38,7 +38,10 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
     private final StateLock lock = new StateLock();
     private volatile long lastApplied;
 
-    /** Whether a change has failed halfway. The state is then neither read nor changed. */
+    /**
+     * Whether a change of the state has failed halfway, and left the state incomplete. Later reads
+     * and changes are then refused.
+     */
     private boolean isBroken;
 
     /** Creates a state machine with the codecs for its commands and its results. */
@@ -88,7 +91,7 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
      * @throws CommandFailedException if {@link #execute} threw an exception
      * @throws IllegalStateException if the command was applied, but the codec failed on its result
      */
-    // The result is null only if execute has returned null.
+    // The result is null only if execute() has returned null.
     @SuppressWarnings("NullAway")
     public final R decodeResult(Bytes result) {
         Bytes body = result.slice(1, result.size());

@@ -27,7 +27,7 @@ public final class SequenceWindow<T> {
     }
 
     /** The value for a number; null if there is none. */
-    // Only put writes values, and takes only a T.
+    // The cast is safe: only put() stores values, and it takes only a T.
     @SuppressWarnings("unchecked")
     public @Nullable T get(long sequence) {
         return covers(sequence) ? (T) ring[index(sequence)] : null;

@@ -8,8 +8,9 @@ import io.quorate.runtime.core.Priority;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transfers leadership to the node with the highest priority, if it can lead. A leader whose
- * priority is below the maximum polls its peers for a higher one, and picks the highest.
+ * Transfers leadership to the node with the highest priority among those that can lead. A leader
+ * whose priority is below the maximum polls its peers for a higher priority, and picks the peer
+ * with the highest.
  */
 final class PriorityTakeover {
 
@@ -70,7 +71,8 @@ final class PriorityTakeover {
     }
 
     /**
-     * Records a node that could take over. The next tick picks the one with the highest priority.
+     * Records the sender as the successor if it could take over and has the highest priority so
+     * far. The next tick begins the transfer of leadership to the successor.
      */
     void onPriorityReply(NodeId from, PriorityReply reply) {
         Leadership leading = leader.own().orElse(null);

@@ -24,18 +24,18 @@ final class Records {
         /** The acceptor has promised to accept nothing below this ballot. */
         void promised(long ballot);
 
-        /** A value was accepted in its ballot. */
+        /** The acceptor has accepted the value of {@code item}, in the ballot of {@code item}. */
         void accepted(Item item);
 
         /** A value is chosen, as another node has reported. */
         void chosen(Item item);
 
         /**
-         * A checkpoint record. It lets the log release earlier records, except those with the value
-         * of a slot that is still kept. It also tells a restart which values are chosen.
+         * A checkpoint record. It lets the log release earlier records, except those that hold the
+         * value of a slot after {@code trimmed}. It also tells a restart which values are chosen.
          *
-         * @param trimmed the slots up to this one are not kept
-         * @param decided the values kept up to this slot are the chosen ones
+         * @param trimmed the last slot that the acceptor has discarded
+         * @param decided the stored values of the slots up to this one are chosen
          */
         void checkpoint(long promised, long trimmed, long decided);
     }
@@ -49,7 +49,10 @@ final class Records {
         /** A slot has a value. A later record for the same slot replaces it. */
         void onValue(Item item, boolean isChosen);
 
-        /** The positions of a checkpoint; see {@link #checkpoint}. */
+        /**
+         * Receives the last discarded slot, and the slot up to which the stored values are chosen,
+         * from a checkpoint record; see {@link #checkpoint}.
+         */
         void onCheckpoint(long trimmed, long decided);
 
         /** Accepting a value also promises its ballot. */

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public final class NewGroup {
 
-    /** The term that is assigned to the last log index that the existing state covers. */
+    /** The term of the last log index that the new group's initial state covers. */
     private static final long TERM = 1;
 
     private NewGroup() {}

@@ -58,8 +58,9 @@ final class Receiver implements RaftMessage.Handler {
             NodeId from, RaftMessage.AppendEntries append, Effects<RaftMessage> effects) {
         if (append.term() < node.term()) {
             // Reject the stale request. Its sender may since have become the leader of this node's
-            // term, so leave session and sequence number at 0. Otherwise it could mistake this
-            // rejection for a reply to a request of that term.
+            // term, so reply with 0 instead of the request's replication session and sequence
+            // number. Otherwise the sender could mistake this rejection for a reply to a request of
+            // the newer term.
             new RaftMessage.AppendEntriesReply(
                             node.term(), false, append.prevLogIndex(), 0, 0, 0, 0, 0, 0)
                     .sendTo(from, effects);

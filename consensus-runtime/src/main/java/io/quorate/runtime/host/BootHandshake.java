@@ -115,8 +115,8 @@ final class BootHandshake implements PeerGate {
         this.loop = loop;
         this.operator = operator;
         Membership initial = context.initialMembers();
-        // After an engine change, count only voters: starting the new engine must not need more
-        // nodes than deciding the change did.
+        // After an engine change, count only voters: the voters alone decided the change, so the
+        // new engine must be able to start without the learners too.
         this.initialSize =
                 context.generation() == 0 ? initial.members().size() : initial.voters().size();
     }
@@ -192,8 +192,8 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Whether this node and the peers that accept its messages are a majority of {@code members}
-     * nodes.
+     * Whether this node and the peers that have acknowledged its boot form a majority in a group of
+     * {@code members} nodes.
      */
     @Override
     public boolean isKnownToMajority(int members) {
@@ -241,7 +241,10 @@ final class BootHandshake implements PeerGate {
         return toIntroduceTo.isEmpty() ? Long.MAX_VALUE : RETRY_TICKS - 1 - ticks % RETRY_TICKS;
     }
 
-    /** Introduces this boot to a peer now. */
+    /**
+     * Sends {@code peer} an introduction at once: the message that announces this node's current
+     * boot, which the peer must acknowledge before this node may send it protocol messages.
+     */
     void introduce(NodeId peer) {
         introduce(peer, NO_BOOT);
     }
@@ -286,8 +289,8 @@ final class BootHandshake implements PeerGate {
                 from,
                 HostMessages.DATA_LOST,
                 HostMessages.introduction(new Introduction(self, known.opening())));
-        // Record the loss durably: after enough restarts, comparing boot numbers would no longer
-        // reveal it.
+        // Record the loss durably. The storage remembers the IDs of its latest boots only, so after
+        // enough restarts it would take the boot that the peer remembers for one of its own.
         boots.markDataLost(from);
         // Write the record on this thread: the node stops next, which drops the tasks on the
         // storage lane.
@@ -320,8 +323,8 @@ final class BootHandshake implements PeerGate {
     // ---- the peers ----
 
     /**
-     * Stores and acknowledges a peer's boot, or first asks the peer to confirm the earlier boot
-     * that this node remembers.
+     * Stores and acknowledges the boot that a peer announces. If this node remembers a different
+     * boot of that peer, it first asks the peer to confirm that the earlier boot was its own.
      */
     private void onIntroduction(NodeId from, Introduction introduction) {
         Boot current = introduction.boot();
@@ -402,8 +405,8 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Writes the metadata record, on any lane. After a write with {@code isLast}, later calls are
-     * ignored, so that a queued older record cannot overwrite it.
+     * Writes the {@link KnownBoots} record, on any lane. After a write with {@code isLast}, later
+     * calls are ignored, so that a queued older record cannot overwrite the last one.
      */
     private synchronized void write(Bytes note, boolean isLast) {
         if (!isLastWritten) {

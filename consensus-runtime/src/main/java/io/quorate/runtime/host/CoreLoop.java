@@ -65,9 +65,8 @@ final class CoreLoop<M> implements Loop<M> {
     private final Sleep sleep;
 
     /**
-     * The loop may always sleep through this many ticks and deliver them late, even if the core
-     * allows fewer. On a node with many groups, a timer for every tick of every group would cost
-     * more than processing the ticks.
+     * How many ticks the loop may always postpone, even if the core allows fewer. On a node with
+     * many groups, a timer for every tick of every group would cost more than processing the ticks.
      */
     private final int quietTicksMin;
 

@@ -41,8 +41,9 @@ final class FastForward<M> {
     }
 
     /**
-     * Whether an immediate election was requested and is still safe: the core has received no
-     * message, so no leader's lease depends on it.
+     * Whether an immediate election was requested and may still start. It may start only while the
+     * core has received no message: a core that has heard from a leader may have promised not to
+     * campaign during that leader's lease.
      */
     boolean isCampaignRequested() {
         return isCampaignRequested && !hasReceivedMessage;

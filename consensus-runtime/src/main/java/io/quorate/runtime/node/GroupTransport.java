@@ -161,7 +161,7 @@ final class GroupTransport implements Transport {
         return shared.links().stream().filter(link -> own.contains(link.peer())).toList();
     }
 
-    /** Does nothing: the node has started the transport. */
+    /** Does nothing: the shared transport is started by the node, not by its groups. */
     @Override
     public void start() {}
 

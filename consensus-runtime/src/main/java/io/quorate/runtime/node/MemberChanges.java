@@ -21,9 +21,10 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's side of {@link MemberRequests}. A node repeats its request, and each repetition
- * advances it by one step: the leader first changes the members, and then grants the request with a
- * position that was decided after the change. Used on the node's loop lane.
+ * Handles, on a group's leader, the requests to join the group or to change its members (see {@link
+ * MemberRequests}). The sender repeats its request until it gets an answer, and each repetition
+ * advances the work by one step: the leader first changes the members, and then grants the request
+ * with a position that was decided after the change. Used on the node's loop lane.
  */
 final class MemberChanges {
     private final SharedParts node;

@@ -80,7 +80,10 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
         return storage.snapshots(log);
     }
 
-    /** Recomputes the planned records and the missing commands for the current snapshot. */
+    /**
+     * Recomputes which records the repaired log will contain, given the current snapshot, and which
+     * of their commands are still missing.
+     */
     private void replan() {
         try {
             outlines = format.compact(storage.outlines(log), snapshots().current());

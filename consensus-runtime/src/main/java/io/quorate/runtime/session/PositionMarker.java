@@ -5,12 +5,16 @@ import io.quorate.api.Storage;
 import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
 
-/** A metadata record with the position at which this replica first applied a kind of command. */
+/**
+ * A durable metadata record that holds the position at which this replica first applied a command
+ * of one particular kind. Each factory method returns the marker for one kind.
+ */
 final class PositionMarker {
 
     /**
      * The base of the metadata keys for {@link #firstSession}; the group number is added. The keys
-     * of all markers are higher than those used for the generations' logs and chains.
+     * of all markers are higher than those that {@code GenerationStorage} uses, so they cannot
+     * collide.
      */
     private static final int FIRST_SESSION_KEYS = (1 << 30) + (1 << 16);
 
@@ -41,8 +45,9 @@ final class PositionMarker {
     }
 
     /**
-     * The marker for the first {@link SessionCommand.Blank}. That command proves that all members
-     * understand session commands. It leaves no trace in the state, so this marker records it.
+     * The marker for the first applied {@link SessionCommand.Blank}, a no-op whose presence in the
+     * log proves that all members understand session commands. A no-op leaves no trace in the
+     * state, so this marker preserves the proof.
      */
     static PositionMarker firstBlank(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_BLANK_KEYS + context.group());

@@ -46,20 +46,24 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private final PeerClocks clocks;
     private final StateMachine stateMachine;
 
-    /** Whether the state machine survives restarts, but cannot store sessions. */
+    /**
+     * Whether the state machine has kept its state over a restart, but is not a {@link
+     * DurableStateMachine}, and so cannot store sessions.
+     */
     private final boolean lacksRows;
 
     private volatile @Nullable Running running;
     private @Nullable ConsensusError failure;
 
     /**
-     * Wraps the state machine of the context.
+     * Wraps the state machine of {@code context}, to add sessions to it.
      *
-     * @param context its seed must differ between boots
+     * @param context its seed must differ between boots, since requests to open a session are
+     *     numbered from it
      * @param lanes runs the timers; closed by {@link #close}
      * @param wallMillis this node's clock, in milliseconds since 1970
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if the state has lost its
-     *     sessions
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the state machine has kept
+     *     its state over a restart, but not the sessions that belong to that state
      */
     public ReplicaSessions(
             EngineContext context, SubmitLimits limits, Lanes lanes, LongSupplier wallMillis) {
@@ -169,8 +173,9 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     }
 
     /**
-     * Completes a submitted command with the outcome from this node's own state machine if that
-     * outcome is too large for an envelope, because the leader cannot send such an outcome.
+     * Called when this node has applied a submitted command. The outcome normally comes from the
+     * leader, but the leader cannot send one that is too large for an envelope. In that case, this
+     * completes the command with the outcome from this node's own state machine.
      */
     private void onApplied(long session, long sequence, Bytes outcome) {
         if (!link.fits(outcome) && running != null) {

@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Reads a checkpoint as a stream of state. A separate thread runs the format's export into a pipe.
- * If the export fails, reading throws instead of reporting the end of the stream.
+ * Reads a checkpoint as a stream of bytes. A separate thread exports the checkpoint's state into a
+ * pipe. If the export fails, reading throws instead of reporting the end of the stream.
  */
 final class CheckpointInputStream extends InputStream {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
-    /** Writes the state. */
+    /** Writes the checkpoint's state as a stream of bytes. */
     interface Source {
         void writeTo(OutputStream out) throws IOException;
     }

@@ -182,7 +182,8 @@ final class LogSurvey implements AutoCloseable {
             return false;
         }
         if (found.isHeader()) {
-            // Even a torn batch proves that the one before it was synced.
+            // A batch is written only after the previous one is synced, so even a torn batch proves
+            // that the one before it was synced.
             checkNext(segment.number(), at, found.number());
             isLastOutlined = false;
         }

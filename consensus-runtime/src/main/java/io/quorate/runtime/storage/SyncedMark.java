@@ -136,8 +136,8 @@ final class SyncedMark implements AutoCloseable {
                                 "neither of its two copies is valid, and one always was")
                         .asException();
             }
-            // Choose the copy to overwrite next: a damaged copy, or else the newer copy, which may
-            // not be durable yet.
+            // Choose the copy to overwrite next: a damaged copy, or else the newer copy. The newer
+            // one may not be durable yet, so the older one must stay intact.
             return new SyncedMark(incarnation, file, newest, other.isDamaged() ? 1 - newer : newer);
         } catch (IOException | RuntimeException e) {
             file.close();
@@ -240,9 +240,9 @@ final class SyncedMark implements AutoCloseable {
     }
 
     /**
-     * Rewrites and syncs the marker that was read at opening. Syncing alone would prove nothing:
-     * after a failed sync before the restart, the page cache may hold bytes that no later sync
-     * writes.
+     * Rewrites and syncs the marker that was read at opening. Syncing alone would not make it
+     * durable: if a sync failed before the restart, the marker may be only in the page cache, in a
+     * page that counts as clean, and that no later sync writes.
      */
     void renew() throws IOException {
         advance(mark);

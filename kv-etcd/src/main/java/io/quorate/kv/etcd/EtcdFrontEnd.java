@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.ToLongFunction;
 
-/** Serves gRPC and the JSON gateway at one port. It owns the store, and closes it. */
+/**
+ * Serves etcd's gRPC API and its JSON gateway at one port. It owns the {@link EtcdStore}, and
+ * closes it.
+ */
 final class EtcdFrontEnd implements KvFrontEnd {
 
     private final EtcdStore store;

@@ -149,8 +149,9 @@ public final class ServedConnection {
         }
 
         /**
-         * Like {@link #reserve}, for an API whose replies have no maximum size. The connection may
-         * hold this reply on top of its limit; the node's memory still limits it.
+         * Like {@link #reserve}, for an API whose replies have no maximum size. The connection's
+         * limit on unread bytes is raised by {@code size} for this reply; the node's memory limit
+         * still applies.
          */
         public Optional<Overload> reserveAnySize(int size) {
             return size <= SMALL_BYTES
@@ -172,8 +173,8 @@ public final class ServedConnection {
         }
 
         /**
-         * Stops counting a reply of {@code size} bytes as unread, because it was sent while the
-         * stream was ready for more.
+         * Stops counting a reply of {@code size} bytes as unread. Called when the reply was passed
+         * to a gRPC stream that was ready, which shows that the client is keeping up.
          */
         void release(int size) {
             if (size > SMALL_BYTES) {

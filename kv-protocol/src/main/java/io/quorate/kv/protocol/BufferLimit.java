@@ -163,8 +163,8 @@ public final class BufferLimit {
         }
 
         /**
-         * Whether this share is large, and the total is at least 25 % above the limit. That can
-         * happen because {@link #add} never refuses bytes.
+         * Whether this share holds more than {@link #SMALL_BYTES}, and all shares together are at
+         * least 25 % above the limit. That can happen because {@link #add} never refuses bytes.
          */
         public boolean isFarOverLimit() {
             return held.get() > SMALL_BYTES && total.get() >= bytesMax + bytesMax / 4;

@@ -118,7 +118,10 @@ public final class ConnectionLimit {
         }
     }
 
-    /** One open connection, either admitted or surplus. */
+    /**
+     * One open connection, either admitted or surplus. A surplus connection has arrived beyond the
+     * limit, and is kept open to send its client an error with the reason.
+     */
     public final class Permit {
         private final Port port;
         private final Runnable disconnect;

@@ -108,7 +108,10 @@ public final class PendingCalls<C extends PendingCall<?>> {
         return sent.get(id);
     }
 
-    /** Removes a sent call whose outcome is recorded, and queues its callback. */
+    /**
+     * Removes a sent call and queues its callback. The caller has already stored the outcome in
+     * {@code call}.
+     */
     public void complete(C call) {
         sent.remove(call.id());
         callbacks.add(call);

@@ -46,7 +46,8 @@ final class PinnedView implements KvContents, HeldState {
     /**
      * Opens a view of the current state.
      *
-     * @param contents its backlog, if any, belongs to this view
+     * @param contents what the view reads; if it includes a {@link Backlog}, the view closes that
+     *     backlog when the view is closed
      * @param families in the order of their names
      * @param abortable whether {@link #abort} may interrupt a {@link #forEach}
      */
@@ -118,8 +119,8 @@ final class PinnedView implements KvContents, HeldState {
     }
 
     /**
-     * As {@link LiveFiles#await}, for a flush that began with this view. The view takes over
-     * closing {@code files}.
+     * Waits for a RocksDB flush that was started when this view was opened, and lists the
+     * database's files; see {@link LiveFiles#await}. The view takes over closing {@code files}.
      */
     synchronized Optional<List<Checkpoint.Part>> await(LiveFiles files) throws IOException {
         requireUsable();

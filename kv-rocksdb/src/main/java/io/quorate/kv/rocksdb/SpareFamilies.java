@@ -64,12 +64,18 @@ final class SpareFamilies {
         return new Family(name, next.id(), next.handle());
     }
 
-    /** Called when the write that took families has succeeded. */
+    /**
+     * Gives up for good the spare families that {@link #take} has handed to a write, because that
+     * write has succeeded.
+     */
     void keepTaken() {
         taken.clear();
     }
 
-    /** Called when the write that took families has failed. */
+    /**
+     * Makes the families that {@link #take} has handed to a write spare again, because that write
+     * has failed.
+     */
     void returnTaken() {
         spare.addAll(taken);
         taken.clear();

@@ -291,8 +291,9 @@ final class Draft {
     }
 
     /**
-     * Checks the size limit right after a write, if the call's work is limited. Such a call fails
-     * at the write that exceeds the limit, so the program knows which write it was.
+     * Checks the limit on the size of the changes right after a write, if the program's run has a
+     * limit on its {@code Work}. Such a run fails at the write that exceeds the size limit, so the
+     * program knows which write it was.
      */
     void requireCapacityIfLimited() {
         if (isWritable() && charges.work().isLimited()) {

@@ -20,8 +20,8 @@ final class Layout {
     static final String FAMILY = ColumnFamilies.HIDDEN_PREFIX + "state";
 
     /**
-     * The key of the {@link PackedMeta}. It sorts first, because a scan of all records needs it
-     * before the history.
+     * The key of the {@link PackedMeta}. It sorts before all other keys, because a scan of this
+     * column family needs that metadata to decode the history records.
      */
     static final Bytes PACKED_META = Bytes.utf8("a");
 
@@ -88,7 +88,10 @@ final class Layout {
         return bytes.asByteBuffer().getLong(at);
     }
 
-    /** The key under which the before-image of a client's key at {@code version} is stored. */
+    /**
+     * The storage key of a before-image: of the value that the client's {@code key} had before
+     * {@code version} changed it.
+     */
     static Bytes before(long incarnation, Bytes key, long version) {
         int zeros = 0;
         for (int i = 0; i < key.size(); i++) {

@@ -35,7 +35,10 @@ record StoredTable(Draft draft, String family) {
         return OF_PROGRAM + program + "." + name + "_";
     }
 
-    /** The program that a table belongs to. The column family ends with {@code .PROGRAM.TABLE}. */
+    /**
+     * The program that a table belongs to, taken from the name of the table's column family, which
+     * ends with {@code .PROGRAM.TABLE}.
+     */
     static String programOf(String family) {
         return family.substring(OF_PROGRAM.length(), family.lastIndexOf('.'));
     }
@@ -161,7 +164,8 @@ record StoredTable(Draft draft, String family) {
      * deleted from that column family too.
      */
     void expire(long nowMillis, long draftBytesMax) {
-        // Starting at the next deadline avoids a scan over entries that were deleted earlier.
+        // Start at the earliest remaining deadline, so that the scan need not skip over the index
+        // entries that were deleted earlier.
         Bytes first = byDeadline(summary().nextDeadline(), Bytes.EMPTY);
         draft.forEach(
                 family,

@@ -180,9 +180,11 @@ final class Transactions {
 
     /**
      * Sets or removes a key, and appends its encoded old value to {@code images} (empty if the
-     * value is unchanged), or its new value if writes are deferred. Returns the bytes that the
-     * write counts towards the history's size limit. A deletion counts the size of the deleted
-     * value, so that the history keeps little deleted data on disk.
+     * value is unchanged). If writes are deferred (stored in the history first, and in their column
+     * families later), it only appends the new value.
+     *
+     * <p>Returns the bytes that the write counts towards the history's size limit. A deletion
+     * counts the size of the deleted value, so that the history keeps little deleted data on disk.
      */
     private long set(WrittenKey key, Optional<Bytes> value, List<Bytes> images, Changes changes) {
         if (history.defersWrites()) {
@@ -279,8 +281,9 @@ final class Transactions {
 
     /**
      * The newest version that wrote into {@code range}, as {@link VersionHistory#newestIn} returns
-     * it, but skipping the parts in {@code checked}. Those had no conflict, so the result is the
-     * same, and many reads of one range cost no more than one read.
+     * it, but skipping the parts in {@code checked}, to which it then adds {@code range}. Earlier
+     * reads of the transaction found no conflict in those parts, so the result is the same, and
+     * many reads of one range cost no more than one read.
      */
     private long newestInUnchecked(KeyRange range, long readVersion, RangeSet checked) {
         long newest = 0;

@@ -39,7 +39,10 @@ final class ConfigAliases {
         this.transports = Set.copyOf(transports);
     }
 
-    /** Quorate's name for {@code key}. */
+    /**
+     * Translates a key that another program uses to its name in Quorate. Returns any other key
+     * unchanged.
+     */
     String key(String key) {
         String known = keys.contains(key) ? null : KEYS.get(key);
         if (known == null) {
@@ -49,7 +52,10 @@ final class ConfigAliases {
         return known;
     }
 
-    /** Quorate's name for a value of {@code key}. */
+    /**
+     * Translates a value of {@code key} that another program uses to its name in Quorate. Returns
+     * any other value unchanged.
+     */
     String value(String key, String value) {
         boolean isOther = key.equals(ConfigSchema.TRANSPORT) && !transports.contains(value);
         String known = isOther ? TRANSPORTS.get(value) : null;

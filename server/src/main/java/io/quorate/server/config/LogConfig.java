@@ -30,7 +30,7 @@ public record LogConfig(Level level, Format format, int linesMax) {
         JSON
     }
 
-    /** The log settings of a config without mistakes. */
+    /** The log settings in {@code config}, which must have passed validation. */
     public static LogConfig of(Config config) {
         return new LogConfig(
                 Level.valueOf(word(config, ConfigSchema.LOG_LEVEL)),

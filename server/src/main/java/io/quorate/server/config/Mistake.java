@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
  */
 public record Mistake(String origin, String key, String problem) {
 
-    /** Orders the mistakes in a file by line, before those from other sources. */
+    /**
+     * Orders mistakes by their line and column in the config file. Mistakes from other sources,
+     * such as environment variables, come last.
+     */
     static final Comparator<Mistake> IN_READING_ORDER =
             Comparator.comparing((Mistake mistake) -> !place(mistake).matches())
                     .thenComparing(mistake -> numberOf(mistake, 1))

@@ -70,7 +70,8 @@ final class ForwardingService implements KvService {
     }
 
     /**
-     * This service for one caller. A call is not forwarded after that caller's timeout has expired.
+     * Returns a view of this service for {@code caller}, which forwards no call after that caller's
+     * timeout has expired.
      */
     KvService to(KvCaller caller) {
         Duration longest = Duration.ofNanos(timeoutNanos);
@@ -160,8 +161,9 @@ final class ForwardingService implements KvService {
     }
 
     /**
-     * Records whether the leader answered. If it did not, or denied access, logs a warning, but
-     * only once until it gives another answer.
+     * Records whether the leader answered a forwarded call. Logs a warning if the leader did not
+     * answer or denied access; the warning is not repeated until that leader has answered normally
+     * again.
      */
     private void recordResult(String address, Reach reach, @Nullable Throwable failure) {
         if (failure == null) {

@@ -64,7 +64,10 @@ public final class HistoryRelease implements NodeService {
         }
     }
 
-    /** Proposes one batch of no-ops, and completes with the delay until the next. */
+    /**
+     * Proposes one batch of no-op commands, each of which deletes some outdated versions when it is
+     * applied. Completes with the delay until the next batch, in milliseconds.
+     */
     CompletionStage<Long> release() {
         int left = store.outdated();
         if (left == 0 || !leads.getAsBoolean()) {

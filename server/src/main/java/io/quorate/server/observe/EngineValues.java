@@ -30,8 +30,9 @@ final class EngineValues implements MeterSource {
     }
 
     /**
-     * Reads the engine's status and the transport's links again. The counters and the health are
-     * taken from {@code ofNode}.
+     * Reads the engine's status and the transport's links again.
+     *
+     * @param ofNode the node's status reply, which supplies the counters and the health
      */
     void refresh(StatusReply ofNode) {
         node = ofNode;

@@ -23,7 +23,10 @@ final class SpaceWait {
     private SpaceWait() {}
 
     /**
-     * @param beforePause runs after each attempt that has failed on a full disk
+     * Calls {@code start} until it succeeds, with a pause after each attempt that fails on a full
+     * disk.
+     *
+     * @param beforePause runs before each such pause
      * @throws RuntimeException if {@code start} fails for another reason, or the wait is
      *     interrupted
      */

@@ -47,7 +47,10 @@ final class LaggingMembers implements NodeService, StatusPart {
     /** The decided position at each of the last samples, as a ring buffer. */
     private final long[] decided = new long[LEARNER_SECONDS_MAX + 1];
 
-    /** For each member, the first sample since which it has been observed without a break. */
+    /**
+     * For each member, the number of the sample since which its progress has been observed without
+     * a break.
+     */
     private Map<NodeId, Long> observedSince = Map.of();
 
     private long sample;

@@ -20,13 +20,15 @@ public record Contender<M>(
         boolean readsQuorums,
         ReadMode reads) {
 
-    /** An engine that reads through its leader. */
+    /**
+     * Creates a contender whose reads are {@link ReadMode#LINEARIZABLE}, and go through its leader.
+     */
     public static <M> Contender<M> of(
             String name, CoreFactory<M> cores, MessageCodec<M> codec, boolean readsQuorums) {
         return new Contender<>(name, cores, codec, readsQuorums, ReadMode.LINEARIZABLE);
     }
 
-    /** The same engine, reading from a quorum. */
+    /** The same contender, but with reads in the mode {@link ReadMode#QUORUM}. */
     public Contender<M> readingQuorums() {
         return new Contender<>(name + ", quorum reads", cores, codec, true, ReadMode.QUORUM);
     }

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Describes a schedule, with one line for each step. */
+/**
+ * Describes a schedule (the sequence of steps by which the search reached a state) as text, with
+ * one line for each step.
+ */
 final class ScheduleText<M> {
 
     private final Packets<M> packets;

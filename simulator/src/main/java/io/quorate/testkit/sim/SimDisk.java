@@ -66,8 +66,8 @@ public final class SimDisk implements Disk {
     }
 
     /**
-     * The process that used the disk has died, or the machine lost power. Open files become
-     * unusable; all data that is left is durable.
+     * Simulates that the process using the disk has died, or that the machine has lost power. Open
+     * files become unusable, and all data that survives is durable from then on.
      */
     public void crash(CrashMode mode) {
         mounts++;

@@ -88,7 +88,10 @@ final class SimNode implements SimNetwork.Receiver {
         }
     }
 
-    /** From now on, only a snapshot makes the state durable. */
+    /**
+     * From now on, the state machine does not flush its state to disk by itself; only a snapshot
+     * makes the state durable.
+     */
     void stopFlushingState() {
         flushesState = false;
     }
@@ -97,7 +100,7 @@ final class SimNode implements SimNetwork.Receiver {
         return flushesState;
     }
 
-    /** Adds this much to every sync of the log. */
+    /** Makes every sync of the log take {@code nanos} longer. */
     void slowDownSyncs(long nanos) {
         syncDelayNanos = nanos;
     }
@@ -106,7 +109,7 @@ final class SimNode implements SimNetwork.Receiver {
         return syncDelayNanos;
     }
 
-    /** Adds this much to every install of a peer's snapshot. */
+    /** Makes every install of a peer's snapshot take {@code nanos} longer. */
     void slowDownInstalls(long nanos) {
         installNanos = nanos;
     }
@@ -212,7 +215,10 @@ final class SimNode implements SimNetwork.Receiver {
         booted.boot();
     }
 
-    /** The process has crashed, failed or stopped. Data that was not synced may be lost. */
+    /**
+     * Called when the process has crashed, failed or stopped. Crashes the disk, which may lose data
+     * that was not synced.
+     */
     void ended(SimProcess ended, CrashMode mode) {
         if (process != ended) {
             return;

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The kinds of world that a simulation creates.
+ * The options for the worlds (simulated runs) that a simulation creates.
  *
  * @param nodesMin the smallest number of nodes in a cluster
  * @param nodesMax the largest number of nodes in a cluster
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * @param segmentBytes the size of a segment of the write-ahead log
  * @param operated whether an operator changes members and transfers leadership
  * @param leases whether clients also read under leases
- * @param harsh whether every world has all faults at their highest rates
+ * @param harsh whether every world has all of {@code faults}, at their highest rates
  */
 public record SimOptions(
         int nodesMin,
@@ -38,7 +38,10 @@ public record SimOptions(
     /** The largest possible cluster. */
     public static final int NODES_MAX = 15;
 
-    /** Up to five nodes, all faults, a fault phase of 5 s, and 50 operations a second. */
+    /**
+     * Up to five nodes, the {@linkplain Fault#usual usual faults}, a fault phase of 5 s, and 50
+     * operations a second.
+     */
     public static final SimOptions DEFAULT =
             new SimOptions(
                     1,

@@ -106,7 +106,7 @@ final class SimProcess {
         return cluster.node(id.value() - 1).boots();
     }
 
-    /** Whether an engine runs on a node. */
+    /** Whether the node {@code id} is up, with a running engine. */
     boolean isRunning(NodeId id) {
         for (int i = 0; i < cluster.size(); i++) {
             SimProcess process = cluster.node(i).process();

@@ -37,7 +37,10 @@ final class StreamOutbound implements Outbound {
     /** The open connection, or the attempt in progress; null during the back-off. */
     private @Nullable OutboundConnection connection;
 
-    /** The connection that {@link #close} has closed; set before {@link #closed} is released. */
+    /**
+     * The connection that {@link #close} has closed. It is set before the latch {@link #closed} is
+     * counted down, so a thread that awaited the latch may read it.
+     */
     private @Nullable OutboundConnection last;
 
     private @Nullable ScheduledFuture<?> nextAttempt;

@@ -19,12 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Callers {
 
-    /** One connected node, with a lock for each channel that serializes its deliveries. */
+    /**
+     * One connected node, with an {@link InboundLane} for each channel, which serializes the
+     * deliveries on that channel.
+     */
     private static final class Caller {
         private final InboundLane messages = new InboundLane();
         private final InboundLane bulk = new InboundLane();
 
-        /** The number of its open connections. */
+        /** The number of open connections from this caller. */
         private int connections;
 
         InboundLane lane(Channel channel) {

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The called side: admits incoming connections, and delivers their envelopes to the listeners. */
+/**
+ * The receiving side of a transport: admits incoming connections, and delivers their envelopes to
+ * the listeners.
+ */
 public final class Inbound {
 
     private static final Logger LOG = LoggerFactory.getLogger(Inbound.class);
@@ -178,12 +181,18 @@ public final class Inbound {
         return listeners.arePrompt();
     }
 
-    /** Whether the listeners of this batch never block, even if those of other groups do. */
+    /**
+     * Whether none of the listeners that would receive {@code batch} ever blocks. The listeners of
+     * groups without an envelope in the batch do not matter.
+     */
     public boolean isPrompt(List<Envelope> batch) {
         return listeners.arePrompt(batch);
     }
 
-    /** Passes a batch that arrived on {@code flow} to the listeners, and counts its envelopes. */
+    /**
+     * Passes a batch that arrived on the connection {@code flow} to the listeners, and counts its
+     * envelopes as received or dropped.
+     */
     public void deliver(
             NodeId from, Channel channel, InboundLane lane, Inflow flow, List<Envelope> batch) {
         Accepted accepted = new Accepted();

@@ -48,7 +48,10 @@ public final class OutboundState {
                         new SplittableRandom());
     }
 
-    /** The envelopes that wait to be sent. Open it before each connection attempt. */
+    /**
+     * The queue of envelopes that wait to be sent. A closed queue refuses envelopes, so open the
+     * queue before each connection attempt.
+     */
     public SendQueue queue() {
         return queue;
     }

@@ -108,7 +108,8 @@ final class Imports {
     }
 
     /**
-     * Finishes the import. It skips a revision, so that open watches are cancelled as compacted.
+     * Finishes the import. It skips a revision and marks all earlier ones as compacted, so that
+     * open watches find their next revision compacted, and are cancelled.
      */
     private void end(Request.EndImport end) {
         if (end.revision() > REVISION_MAX) {

@@ -19,7 +19,7 @@ public record Summary(
         long bytes,
         boolean isImporting) {
 
-    /** Decodes an event that the program has emitted. */
+    /** Decodes a summary from an event that the etcd program has emitted. */
     public static Summary decode(Bytes event) {
         return read(new Decoder(event));
     }

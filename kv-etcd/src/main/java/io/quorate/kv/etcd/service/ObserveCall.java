@@ -8,7 +8,10 @@ import io.quorate.kv.protocol.KvRole;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Streams the leaders of an election, and their values, as fast as the client reads them. */
+/**
+ * Serves {@code Observe} of etcd's election API: streams each leader of an election with its value,
+ * as fast as the client reads them.
+ */
 final class ObserveCall extends LongCall {
 
     private final Elections elections;
