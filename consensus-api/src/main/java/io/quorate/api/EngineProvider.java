@@ -7,7 +7,9 @@ import java.util.Set;
 /** Creates engines of one kind. */
 public interface EngineProvider extends Provider {
 
-    /** All capabilities that its engines can have. Settings may turn some of them off. */
+    /**
+     * All capabilities that this provider's engines can have. Settings may turn some of them off.
+     */
     Set<Capability> capabilities();
 
     /**

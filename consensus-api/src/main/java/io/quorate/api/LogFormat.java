@@ -35,9 +35,10 @@ public interface LogFormat {
      * Compacts a log. The result preserves the votes and promises that the given log records, but
      * omits the commands that later records replace or that the snapshot contains.
      *
-     * @param outlines the outlines of all records of a log, in order
+     * @param outlines all records of a log, in order, each with empty commands (see {@link
+     *     #outline})
      * @param snapshot the snapshot that the node will start with: its own, or a newer one of a peer
-     * @return outlines, at most as many as were given
+     * @return the outlines of the compacted log, at most as many as were given
      * @throws IllegalArgumentException if the log begins after the end of the snapshot
      */
     List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot);

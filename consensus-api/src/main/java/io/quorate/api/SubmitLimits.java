@@ -18,7 +18,7 @@ public record SubmitLimits(Duration timeout, Duration keyLifetime, int keysMax) 
     /** The length of the longest idempotency key, in bytes of UTF-8. */
     public static final int KEY_BYTES_MAX = 255;
 
-    /** A timeout of 10 s; a million keys, for one hour each. */
+    /** A timeout of 10 s, and up to a million idempotency keys, each remembered for one hour. */
     public static final SubmitLimits DEFAULT =
             new SubmitLimits(Duration.ofSeconds(10), Duration.ofHours(1), 1_000_000);
 

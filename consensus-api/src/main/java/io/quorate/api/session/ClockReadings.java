@@ -35,7 +35,10 @@ public final class ClockReadings {
      */
     private final Map<NodeId, Long> offsets = new ConcurrentHashMap<>();
 
-    /** The values of {@link #offsets} in order. Every command needs their median. */
+    /**
+     * The values of {@link #offsets} in ascending order, kept because the timestamp of every
+     * command needs the median of the clocks.
+     */
     private volatile List<Long> sorted = List.of();
 
     /**
@@ -70,8 +73,12 @@ public final class ClockReadings {
     }
 
     /**
-     * Accepts any jump of this node's wall clock, by replacing the reading taken at startup with
-     * the current reading. Does nothing if the current reading is later than {@code latestMillis}.
+     * Accepts any jump of this node's wall clock. The median of all clocks otherwise ignores such a
+     * jump, since it extrapolates this node's clock from its reading at startup; this method
+     * replaces that reading with the current one.
+     *
+     * @param latestMillis the latest Unix time to accept; if the wall clock is beyond it, nothing
+     *     changes
      */
     public void adoptOwnClock(long latestMillis) {
         long current = currentOffset();

@@ -36,7 +36,10 @@ final class MissedProposals {
     private long ackedSeq;
     private int reordering = 1;
 
-    /** Processes a reply that confirms at least one slot. It may arrive late. */
+    /**
+     * Processes the voter's confirmation of one or more slots, which then do not count as missed. A
+     * late confirmation can show that a resend was unnecessary.
+     */
     void onAccepted(Accepted reply) {
         ackedSeq = Math.max(ackedSeq, reply.seq());
         for (Range range : reply.ranges()) {

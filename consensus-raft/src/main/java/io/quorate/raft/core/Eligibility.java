@@ -23,8 +23,8 @@ final class Eligibility {
 
     /**
      * Whether the group may need this node as a leader. A voter that is being removed stays
-     * electable until its removal is committed: it may be the only node that has the entry (§4.2.2
-     * of the dissertation).
+     * electable until its removal is committed: it may be the only node that has the log entry of
+     * that removal (§4.2.2 of the dissertation).
      */
     boolean isElectable() {
         Configuration latest = configurations.latest();

@@ -276,7 +276,7 @@ final class Leader implements Role {
 
     /**
      * Serves a read under the lease, if possible. It never does during a leadership transfer, since
-     * the successor may commit entries before this node learns of its election.
+     * the successor may commit entries before this node learns that the successor was elected.
      */
     private boolean releaseUnderLease(long id, Effects<RaftMessage> effects) {
         return hasCommittedInTerm()

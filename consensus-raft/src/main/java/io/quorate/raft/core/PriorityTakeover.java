@@ -28,7 +28,11 @@ final class PriorityTakeover {
         this.nextTick = node.now() + node.config().timing().electionTicksMin();
     }
 
-    /** The caught-up voter with the highest priority above this node's, if a takeover is due. */
+    /**
+     * The voter to transfer leadership to now, if any: the caught-up voter with the highest
+     * priority above this node's. After returning a voter, it returns none for several election
+     * timeouts.
+     */
     Optional<NodeId> takeSuccessor() {
         int toBeat = node.config().elections().priority();
         if (toBeat == Priority.MAX || node.now() < nextTick) {

@@ -32,7 +32,10 @@ public sealed interface RaftMessage {
         }
     }
 
-    /** The sender's term, except for {@link PreVote} and a granted {@link PreVoteReply}. */
+    /**
+     * The sender's term. In a {@link PreVote} and a granted {@link PreVoteReply}, it is instead the
+     * term of the proposed election.
+     */
     long term();
 
     /** Sends this message, as its type demands: at once or when all records are durable. */
@@ -192,7 +195,10 @@ public sealed interface RaftMessage {
             int priority)
             implements SentWhenDurable {
 
-        /** The {@code priority} of a sender that is not ready to lead, or runs an older release. */
+        /**
+         * The {@code priority} of a sender that makes no claim to leadership, because it is not
+         * ready to lead or runs an older release.
+         */
         public static final int NO_CLAIM = -1;
 
         /** Creates a reply whose priority is {@link #NO_CLAIM}. */

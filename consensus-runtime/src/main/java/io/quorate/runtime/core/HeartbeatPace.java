@@ -8,8 +8,8 @@ import java.time.Duration;
  *
  * <p>Invariant: an election timeout covers at least two and a half intervals, so one lost heartbeat
  * starts no election. The interval is therefore never doubled if a timeout covers fewer than five
- * heartbeats. Nor is it doubled if it exceeds 250 ms: such heartbeats cost little, and health
- * checks rely on each of them.
+ * normal intervals. Nor is it doubled if it exceeds 250 ms: such infrequent heartbeats cost little,
+ * and health checks rely on each of them.
  */
 public final class HeartbeatPace {
 

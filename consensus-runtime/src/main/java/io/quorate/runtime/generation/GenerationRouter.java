@@ -40,12 +40,16 @@ final class GenerationRouter implements EnvelopeListener {
     private volatile boolean isPrompt = true;
 
     /**
-     * The peers of each generation. Guarded by itself, not by the router's monitor: an engine may
-     * update its peers during a delivery for which {@code transport.unlisten} is waiting.
+     * The peers of each generation. Guarded by itself, since using the router's monitor could
+     * deadlock: the router holds that while {@code transport.unlisten} waits for a delivery, and an
+     * engine may update its peers during that delivery.
      */
     private final TreeMap<Integer, List<Member>> peers = new TreeMap<>();
 
-    /** The highest generation of any envelope for which no engine was listening. */
+    /**
+     * The highest generation number seen in an envelope that arrived while no engine of its
+     * generation was listening.
+     */
     private volatile int newestSeen;
 
     /**

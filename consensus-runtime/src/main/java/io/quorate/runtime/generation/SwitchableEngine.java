@@ -161,8 +161,8 @@ public final class SwitchableEngine implements ConsensusEngine {
     }
 
     /**
-     * The progress of an engine change on this node. For a consistent view, read {@link
-     * #generation} first.
+     * The progress of an engine change on this node. A caller that also needs {@link #generation}
+     * should read that first, so that the two are consistent.
      */
     public ChangeStep step() {
         RunningGeneration running = serving;
@@ -176,8 +176,9 @@ public final class SwitchableEngine implements ConsensusEngine {
     }
 
     /**
-     * The snapshot store of a generation. Its snapshot may be an empty placeholder if it is at the
-     * generation's {@link Generation#start}, or if the generation has ended.
+     * The snapshot store of a generation. Its snapshot may be an empty placeholder if the
+     * snapshot's position is the generation's {@link Generation#start}, or if the generation has
+     * ended.
      */
     public SnapshotStore snapshots(Generation generation) {
         return factory.stores().snapshots(generation);
@@ -306,8 +307,8 @@ public final class SwitchableEngine implements ConsensusEngine {
     }
 
     /**
-     * Whether the old engine was closed to join a later generation whose engine has not started
-     * yet.
+     * Whether this node is between two engines: it has closed the old one in order to join a later
+     * generation, and has not started that generation's engine yet.
      */
     private boolean isJoining(EngineStatus status) {
         return status.health() == Health.CLOSED && !closed;
@@ -393,7 +394,10 @@ public final class SwitchableEngine implements ConsensusEngine {
         changes.poll();
     }
 
-    /** Performs all steps that are due, and schedules the next poll. */
+    /**
+     * Does the work that is due for changing the engine or catching up with another generation, and
+     * schedules the next poll.
+     */
     private void poll() {
         RunningGeneration running = serving;
         if (running == null || failure != null) {

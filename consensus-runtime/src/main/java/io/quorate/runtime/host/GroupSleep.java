@@ -36,7 +36,10 @@ import java.util.stream.Collectors;
  */
 final class GroupSleep<M> implements Sleep, HostedReplica {
 
-    /** A replica without a leader tries for this many election timeouts before it sleeps. */
+    /**
+     * A replica without a leader stays awake for this many election timeouts, trying to elect one,
+     * before it may sleep.
+     */
     private static final int LEADERLESS_TIMEOUTS = 4;
 
     private static final int ROUND_BYTES = 2 * Long.BYTES;
@@ -89,8 +92,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     private boolean hasSteppedAsleep;
 
     /**
-     * The members that this leader has asked to sleep, and has not released since. They must be
-     * notified when it stops leading; see {@link GroupHost#releaseFollowers}.
+     * The members that this leader has asked to sleep. They must be notified when it stops leading,
+     * which empties the list; see {@link GroupHost#releaseFollowers}.
      */
     private List<NodeId> followers = List.of();
 
@@ -116,7 +119,10 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
                 .orElse(NEVER);
     }
 
-    /** Call it once the core has started. */
+    /**
+     * Registers the replica with its node, which may have it start asleep. Called once the core has
+     * started.
+     */
     @Override
     public void begin() {
         if (host.attach(context.generation(), this)) {
@@ -155,14 +161,17 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
 
     // ---- waking ----
 
-    /** Call it before the core gets a request. */
+    /** Wakes the replica if it sleeps. Called before the core gets a request. */
     @Override
     public void onRequest() {
         wakeFor(Cause.REQUEST);
         idleTicks = 0;
     }
 
-    /** Call it before the core gets a message. */
+    /**
+     * Called before the core gets a message. Wakes a sleeping replica, unless it leads; for a
+     * leader, {@link #onEffects} decides that later.
+     */
     @Override
     public void onMessage() {
         if (sleepsAsLeader()) {
@@ -175,8 +184,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
 
     /**
      * Called before the effects of a batch are executed. Wakes a sleeping leader that got a message
-     * in this batch, unless the message has changed nothing, as with the response to its last
-     * heartbeat.
+     * in this batch, unless the message has changed nothing. A late response to the leader's last
+     * heartbeat is such a message.
      */
     @Override
     public void onEffects() {
@@ -248,7 +257,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
 
     /**
      * Delivers the ticks that the core missed while it slept without a live leader: enough to start
-     * an election if {@code elects}, or else just enough to support another node's election.
+     * an election if {@code elects}. Otherwise it delivers just enough for the core to regard its
+     * leader as gone, and so to support another node's election.
      */
     private void catchUp(CoreStatus status, long ticks, boolean elects) {
         if (elects) {
@@ -276,7 +286,10 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
 
     // ---- going to sleep ----
 
-    /** Call it after the effects of a batch are executed. */
+    /**
+     * Puts the replica to sleep if it has been idle for long enough and may sleep. Called after the
+     * effects of a batch are executed.
+     */
     @Override
     public void endBatch() {
         if (!hasTicked) {
@@ -313,7 +326,10 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
                 && core.idleTicksBeforeSleep() != Long.MAX_VALUE;
     }
 
-    /** Whether a quorum has answered lately, and all that have answered have caught up. */
+    /**
+     * Whether a quorum has answered recently, and every peer that has answered recently has the log
+     * up to the last decided position.
+     */
     private boolean areFollowersReady(CoreStatus status) {
         Set<NodeId> ready = new TreeSet<>(Set.of(context.self()));
         for (EngineStatus.Peer peer : status.peers()) {
@@ -374,7 +390,10 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
         asleep = Optional.of(new Asleep(clock.nanoTime(), leader, unconfirmed));
     }
 
-    /** Call it when the replica has failed or is closed. */
+    /**
+     * Marks the replica as not asleep. If it has asked followers to sleep, notifies them that it
+     * has stopped leading. Called when the replica has failed or is closed.
+     */
     @Override
     public void onStopped() {
         asleep = Optional.empty();

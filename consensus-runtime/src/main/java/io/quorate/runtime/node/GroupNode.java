@@ -133,9 +133,9 @@ public final class GroupNode implements ReplicaRuntime.Node {
                                             + state.lastApplied()
                                             + "; give each group an empty one of its own");
                         }
-                        // A new replica may adopt a peer's later Lineage until it first accepts a
-                        // message. A sole voter decides without any message, so its Lineage is
-                        // final at once.
+                        // A new replica may adopt a peer's later Lineage (which tells the lives of
+                        // a group apart) until it first accepts a message. A sole voter decides
+                        // without any message, so its Lineage is final at once.
                         boolean decidesAlone =
                                 Membership.initial(members).voters().equals(List.of(node.self()));
                         node.catalog()

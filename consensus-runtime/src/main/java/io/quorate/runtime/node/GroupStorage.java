@@ -78,7 +78,8 @@ final class GroupStorage implements HostedStorage {
 
     @Override
     public ReplicaLog openLog(int log, LogListener listener) {
-        // A log that was closed on a full disk may still have records queued.
+        // Wait for the log's earlier records: if it was last closed on a full disk, some may still
+        // be queued for writing.
         storage.awaitDurable(stored(log));
         return storage.storage().openLog(stored(log), listener);
     }
@@ -115,8 +116,9 @@ final class GroupStorage implements HostedStorage {
     }
 
     /**
-     * Does nothing. Renaming only serves to lock out older builds that do not support engine
-     * changes, and those builds cannot open a shared storage anyway.
+     * Does nothing. Assigning a storage to another engine name only serves to lock out older builds
+     * that do not support engine changes, and those builds cannot open a storage that several
+     * groups share anyway.
      */
     @Override
     public void rename(String engine) {}

@@ -18,9 +18,9 @@ import java.util.function.BiPredicate;
 
 /**
  * Wakes the sleeping groups that have work to do even without a request: those without a leader,
- * those whose leader's node is down, and leaders with a follower that may be behind. They wait for
- * room in the {@link WakeWindow}, so a start or a crash causes no storm of elections. Used on the
- * node's loop lane.
+ * those whose leader's node is down, and leaders with a follower that may be behind. The {@link
+ * WakeWindow} limits how many are woken at a time, so a start or a crash causes no storm of
+ * elections. Used on the node's loop lane.
  */
 final class WakeScheduler {
 
@@ -38,7 +38,7 @@ final class WakeScheduler {
 
     /**
      * While many groups are being opened, an election that no request needs is deferred for up to
-     * this many times {@link SharedParts#timeoutNanos}.
+     * this many silence timeouts ({@link SharedParts#timeoutNanos}).
      */
     private static final int DEFERRED_TIMEOUTS = 60;
 
@@ -146,8 +146,9 @@ final class WakeScheduler {
                                 case NONE -> false;
                             };
                 });
-        // The node that is preferred to start these groups' elections wakes them in ascending
-        // order, so this node starts from the other end.
+        // Another node is the preferred one to start these groups' elections, and wakes them in
+        // ascending order. This node starts from the other end, so that the two rarely pick the
+        // same group.
         Collections.reverse(others);
         urgent.addAll(others);
         urgent.stream()

@@ -124,7 +124,10 @@ final class ReplicaRepair implements ReplicaRuntime.LogRepair {
         }
     }
 
-    /** The provider of the storage {@code wal}, opening it with the files that a repair needs. */
+    /**
+     * The provider of the storage {@code wal}, except that the storage it opens also keeps the
+     * redundant files that a repair needs.
+     */
     private final class RepairableProvider implements StorageProvider {
         @Override
         public String name() {

@@ -43,7 +43,7 @@ final class ReadRetries {
 
     /**
      * @param handsOff whether to complete reads on the apply lane instead of the engine's thread.
-     *     That thread may serve other groups too, which a slow query would delay
+     *     The engine's thread may serve other groups too, and a slow query on it would delay them
      */
     ReadRetries(
             ConsensusEngine engine,

@@ -79,8 +79,8 @@ final class LogMaintenance {
         GroupLogs.Listing listing = groups.list();
         for (GroupLog log : listing.logs()) {
             if (listing.isDestroyed(log)) {
-                // Release again: the log's last records may still have been waiting for disk space
-                // when it was destroyed.
+                // Release the destroyed log's records once more: its last records may still have
+                // been waiting for disk space when it was destroyed.
                 log.release(log.durableLsn() + 1);
             }
             needed = Math.min(needed, log.oldestSegment());

@@ -82,7 +82,10 @@ final class RecordIndex {
             return before - bytes;
         }
 
-        /** Moves the records below {@code lsn} into a run of their own. */
+        /**
+         * Removes the records below {@code lsn} from this {@code Run}, and returns them as a new
+         * one.
+         */
         Run splitBelow(long lsn) {
             Run head = new Run(segment, firstLsn);
             for (long each = firstLsn; each < lsn; each++) {
@@ -174,7 +177,8 @@ final class RecordIndex {
     /**
      * Drops the records below {@code lsn}.
      *
-     * @return whether a whole run was dropped, so that its segment may no longer be needed
+     * @return whether a whole {@link Run} (consecutive records in one segment) was dropped, so that
+     *     its segment may no longer be needed
      */
     boolean dropBelow(long lsn) {
         List<Run> dropped = runs.subList(0, runAtOrAfter(lsn));

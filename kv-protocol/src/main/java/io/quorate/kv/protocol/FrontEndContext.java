@@ -66,7 +66,10 @@ public record FrontEndContext(
         this(address, tls, certificates, messageBytesMax, admission, administers, Optional.empty());
     }
 
-    /** Creates a context without TLS and administration, with one service for all callers. */
+    /**
+     * Creates a context that has no TLS, serves no administrative calls, and uses one service for
+     * all callers.
+     */
     public FrontEndContext(String address, int messageBytesMax, KvService service) {
         this(
                 address,

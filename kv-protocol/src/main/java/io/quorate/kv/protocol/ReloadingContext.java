@@ -13,7 +13,10 @@ import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/** A TLS context that creates each engine from the newest {@link LoadedTls}. */
+/**
+ * A TLS context that creates each {@code SSLEngine} from the most recently loaded keys and
+ * certificates ({@link LoadedTls}).
+ */
 final class ReloadingContext extends SSLContext {
 
     ReloadingContext(Supplier<LoadedTls> source) {

@@ -39,7 +39,8 @@ public final class SharedTimer {
         try {
             next = timer.schedule(this::run, delay, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            // The owner is shutting down, and fails its calls itself.
+            // The executor's owner is shutting down, and itself fails the calls that are still
+            // open.
             next = null;
         }
     }

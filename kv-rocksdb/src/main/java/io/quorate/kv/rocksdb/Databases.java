@@ -140,7 +140,8 @@ final class Databases {
         Numbered replaced = current;
         current = next;
         retired.add(replaced.database());
-        // Abort the held views, or a slow scan would keep the replaced data on the disk.
+        // Abort the long-lived views that scans hold open. Otherwise a slow scan would keep the
+        // replaced database on the disk.
         replaced.database().abortHeldViews();
         replaced.database()
                 .retire(

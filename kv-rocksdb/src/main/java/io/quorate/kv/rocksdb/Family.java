@@ -39,7 +39,9 @@ record Family(String name, long id, ColumnFamilyHandle handle, int number) {
         return name.matches(PREFIX + "\\d{1,18}");
     }
 
-    /** The id in a name for which {@link #isNativeName} holds. */
+    /**
+     * Parses the id from a family's name in RocksDB. The name must satisfy {@link #isNativeName}.
+     */
     static long idOf(String nativeName) {
         return Long.parseLong(nativeName.substring(PREFIX.length()));
     }

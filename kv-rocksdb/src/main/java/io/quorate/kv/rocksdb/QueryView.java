@@ -48,7 +48,8 @@ final class QueryView implements KvView, AutoCloseable {
     /**
      * Opens a view of the current state.
      *
-     * @param position a position that was already applied before this call
+     * @param position the position that the view reports; it must have been applied before this
+     *     call
      */
     QueryView(Database database, long position) {
         this(

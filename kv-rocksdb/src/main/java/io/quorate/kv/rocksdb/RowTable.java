@@ -40,7 +40,10 @@ final class RowTable {
     /** A slot that was never used. It ends a search. */
     private static final long FREE = 0;
 
-    /** The address of a removed row. Its slot stays reserved for the hash. */
+    /**
+     * The marker that replaces the address in a slot whose row was removed. The slot stays reserved
+     * for that row's hash.
+     */
     private static final int REMOVED = 1;
 
     private static final int FIRST_ADDRESS = 2;
@@ -129,8 +132,8 @@ final class RowTable {
     }
 
     /**
-     * Removes all rows, and frees the chunks that held none. That leaves room within the memory
-     * limit for the array of slots to grow.
+     * Removes all rows, and frees the memory chunks that were unused even before this call. That
+     * leaves room within the memory limit for the array of slots to grow.
      */
     void clear() {
         chunks.subList(Math.min(chunks.size(), end / CHUNK_BYTES + 1), chunks.size()).clear();

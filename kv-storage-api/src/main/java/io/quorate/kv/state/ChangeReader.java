@@ -30,10 +30,10 @@ final class ChangeReader {
     }
 
     /**
-     * The changes that fit into a page; the changes of one version are never split.
+     * Reads the changes that fit into a page; the changes of one version are never split.
      *
-     * @throws KvException if the state before the first version is not kept, or the column family
-     *     did not exist then
+     * @throws KvException if the history does not reach back to the state just before the query's
+     *     {@code fromVersion}, or the column family did not exist then
      */
     ChangePage read() {
         long position = state.store().position();

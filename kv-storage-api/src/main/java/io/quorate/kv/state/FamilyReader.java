@@ -78,8 +78,8 @@ record FamilyReader(StateView state, String family, long incarnation, long versi
     }
 
     /**
-     * A visitor that receives the stored entries of a range, and emits the entries as of the
-     * version.
+     * Returns a visitor that receives the stored entries of a range, merges them with the history,
+     * and passes the entries as of {@link #version} on to {@code visitor}.
      */
     WindowMerge merge(KeyRange range, boolean reverse, Changes.Visitor visitor) {
         long above = Math.min(version, state.meta().storedThrough());

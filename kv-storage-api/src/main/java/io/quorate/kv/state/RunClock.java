@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The time during one run of a program, and the keys that the run has found expired or overdue. An
- * overdue key has expired by this node's clock, but no replicated command has expired it yet; see
- * {@link OverdueException}.
+ * The clock of one run of a program. It also records the keys that the run has found expired or
+ * overdue. An overdue key has expired by this node's clock, but no replicated command has expired
+ * it yet; see {@link OverdueException}.
  */
 final class RunClock {
 

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The addresses from which operators may call a node. */
 public enum AdminAccess {
-    /** No address. */
+    /** Operators may not call from any address. */
     CLOSED,
     /** The loopback address: every process of the node's own machine. */
     LOCAL,

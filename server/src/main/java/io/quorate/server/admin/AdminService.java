@@ -161,7 +161,10 @@ public final class AdminService {
                                         .build());
     }
 
-    /** Runs the {@code NewcomerCheck} for each node that a membership change adds. */
+    /**
+     * Checks, with {@code NewcomerCheck}, that each node that {@code change} adds is able to apply
+     * the log.
+     */
     private CompletionStage<Void> checkNewcomers(MembershipChange change) {
         Membership present = engine.status().membership();
         return CompletableFuture.allOf(

@@ -96,9 +96,11 @@ public final class StateSender implements NodeService {
     }
 
     /**
-     * Starts a transfer, and ends the stream after it.
+     * Starts {@code transfer} on its own thread, and ends the stream of replies when it has
+     * finished.
      *
-     * @throws ConsensusException if the limit is reached, or the node is stopping
+     * @throws ConsensusException if {@code limit} allows no further concurrent transfer, or the
+     *     node is stopping
      */
     <A> KvStream begin(Limit limit, KvSink<A> sink, Failures failures, Transfer<A> transfer) {
         if (!limit.free().tryAcquire()) {

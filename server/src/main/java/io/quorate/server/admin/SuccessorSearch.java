@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Transfers leadership to any voter that can take over. A newly elected leader has no responses
- * from its followers yet, so the transfer is retried until it succeeds or times out.
+ * from its followers yet, and so knows no such voter. The transfer is therefore retried until it
+ * succeeds or times out.
  */
 final class SuccessorSearch {
 

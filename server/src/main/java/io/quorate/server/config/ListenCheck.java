@@ -9,7 +9,8 @@ final class ListenCheck {
     private ListenCheck() {}
 
     /**
-     * The mistake in an address, as a phrase that follows its key; empty if there is none.
+     * The mistake in an address, as a phrase to print after the setting's key; empty if there is
+     * none.
      *
      * @param mayExpose whether the address may be reachable from other machines
      */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Translates the keys that need no knowledge of the dialect, because each has one meaning wherever
- * it occurs.
+ * Translates those keys of other programs' config files that mean the same in every file format
+ * (dialect) in which they occur.
  */
 final class SharedKeys {
 

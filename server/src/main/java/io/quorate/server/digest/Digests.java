@@ -39,7 +39,10 @@ public final class Digests implements NodeInfoPart {
                                         scheduler::nanoTime));
     }
 
-    /** Wraps a state machine so that it takes digests, unless they are turned off. */
+    /**
+     * Wraps {@code machine} so that digests of its state are taken at regular positions; returns it
+     * as it is if digests are turned off.
+     */
     public StateMachine takenFrom(StateMachine machine) {
         return digests.isPresent() ? new DigestedStateMachine(machine, digests.get()) : machine;
     }

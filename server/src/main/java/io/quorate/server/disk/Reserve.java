@@ -32,8 +32,8 @@ final class Reserve {
     private static final long LOW_BYTES_MAX = 10L << 30;
 
     /**
-     * The number of checks to wait before growing the file again after a failure. A quota may leave
-     * no space for a reserve.
+     * The number of disk checks to wait before growing the reserve file again after a failure. The
+     * failure may last, since a disk quota may leave no space for a reserve.
      */
     private static final int CHECKS_AFTER_FAILURE = 3_600;
 
@@ -41,7 +41,8 @@ final class Reserve {
      * The state of the disk at one check.
      *
      * @param sizeBytes its size
-     * @param freeBytes the bytes that the node can write, with the reserve
+     * @param freeBytes the bytes that the node can write, including those that the reserve file
+     *     holds
      * @param neededBytes the bytes that must be free for clients to write
      * @param full whether clients may not write
      * @param low whether an operator should act soon
@@ -87,7 +88,8 @@ final class Reserve {
      * Does not create a reserve, because the folder may belong to another node.
      */
     Space open() throws IOException {
-        // check() decrements this once, and grows the reserve only at 0, so it will not grow it.
+        // check() lowers this to 1, and grows the reserve only at 0, so the reserve does not grow
+        // in this call.
         checksToWait = 2;
         return check();
     }
@@ -115,8 +117,8 @@ final class Reserve {
     }
 
     /**
-     * Grows or deletes the reserve file. A failure is only logged, since the check's result stays
-     * valid.
+     * Grows or deletes the reserve file. A failure is only logged, since the free space that {@link
+     * #check} has measured and reports is valid anyway.
      */
     private void adjust(long wanted) {
         checksToWait = Math.max(0, checksToWait - 1);

@@ -29,7 +29,9 @@ public final class SpareSpace {
         this.bytes = bytes;
     }
 
-    /** The spare space on the folder's file system; unlimited if that reports no size. */
+    /**
+     * The spare space on the folder's file system; unlimited if the file system reports no size.
+     */
     public static SpareSpace in(Path folder) {
         long size = folder.toFile().getTotalSpace();
         long reserved = 2 * Reserve.wantedBytes(size);
@@ -42,7 +44,8 @@ public final class SpareSpace {
     }
 
     /**
-     * Wraps the stream of a file in the folder, so that it fails before it exceeds the spare space.
+     * Wraps the output stream of a file in the folder, so that a write fails if it would take more
+     * than the spare space.
      */
     public OutputStream limit(OutputStream file) {
         return new FilterOutputStream(file) {

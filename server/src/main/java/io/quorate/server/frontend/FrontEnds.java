@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class FrontEnds implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEnds.class);
 
-    /** The allowance for the parts of a request other than its command. */
+    /** How many bytes a request may have in addition to the largest allowed command. */
     private static final int OVERHEAD_BYTES_MAX = 64 << 10;
 
     private final NodeConfig config;

@@ -38,8 +38,8 @@ record ServedNode(
         implements KvNode {
 
     /**
-     * Maps the failures of local queries. These never name a leader, so the address lookup is a
-     * stub.
+     * Converts the exceptions of local queries to errors for clients. These errors never name a
+     * leader, so the lookup of the leader's address is a stub.
      */
     private static final Failures FAILURES = new Failures(member -> "");
 

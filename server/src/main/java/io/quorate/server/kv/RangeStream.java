@@ -32,8 +32,8 @@ final class RangeStream implements KvStream {
     private static final int PART_ENTRIES_MAX = 1_000;
 
     /**
-     * The read mode for all parts but the first: this node has already applied the version, so it
-     * needs no read index.
+     * The read mode for all parts of the range but the first. This node has already applied the
+     * scanned version by then, so it can read locally, without a read index.
      */
     private static final ReadMode ALREADY_APPLIED = new ReadMode.Stale(Duration.ofDays(365));
 
@@ -156,8 +156,8 @@ final class RangeStream implements KvStream {
     }
 
     /**
-     * Retries a read without the pinned version. The read has failed because the pin was released,
-     * or the store's state was replaced.
+     * Retries a failed read, this time without the view that pins the scanned version. The read has
+     * failed because that view was released, or the store's state was replaced.
      */
     private void readWithoutHold() {
         release();

@@ -27,7 +27,7 @@ final class Watch implements KvStream {
 
     /**
      * The read mode of watches. A node that has been out of contact with the leader for longer than
-     * this ends its watches, since it gets no new changes.
+     * this staleness bound ends its watches, since it gets no new changes.
      */
     private static final ReadMode IN_CONTACT = new ReadMode.Stale(Duration.ofSeconds(10));
 
@@ -82,7 +82,10 @@ final class Watch implements KvStream {
     private boolean refused;
     private long refusedSinceNanos;
 
-    /** The bytes that the last page has taken from the budget for large pages. */
+    /**
+     * The bytes that this watch's last page has taken from the memory budget that all watches share
+     * for large pages.
+     */
     private int heldBytes;
 
     private boolean ended;

@@ -70,8 +70,8 @@ public final class NodeRejoin {
             return;
         }
         List<StatusReply> statuses = MemberStatuses.of(config);
-        // Try to join only once: the node may have lost no data, and can then start without
-        // joining.
+        // Make only one attempt to join, without retries: the node may have lost no data, and can
+        // then start without joining.
         if (!isLearner(statuses) || !joinOnce(statuses)) {
             // Create the storage for the cluster's first engine. The config may name a later
             // engine, and peers would refuse a storage that was created for that one.
@@ -93,7 +93,8 @@ public final class NodeRejoin {
     }
 
     /**
-     * Sets the node's files aside, and replaces them. Retries for as long as the node is a learner.
+     * Sets the node's files aside, and creates a new storage from the leader's snapshot. Retries
+     * for as long as the node is a learner.
      *
      * @return whether the node can start; false if no member reports it as a learner
      * @throws UncheckedIOException if the files cannot be written

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Recovery advice for a node whose files are damaged, lost or wrong. Its commands can be run
- * unchanged.
+ * Recovery advice for a node whose files are damaged, lost or wrong. An operator can run the shell
+ * commands in the advice exactly as they are printed.
  */
 public final class RecoveryAdvice {
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of the whole cluster, as this node sees it. */
+/** Builds the JSON of the HTTP pages that describe the whole cluster, as this node sees it. */
 final class ClusterPages {
 
     private final NodeView self;

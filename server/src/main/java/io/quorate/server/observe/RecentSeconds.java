@@ -23,7 +23,7 @@ final class RecentSeconds {
         seconds.add(second.setAtMillis(System.currentTimeMillis()).build());
     }
 
-    /** The seconds that ended after {@code millis}, oldest first. */
+    /** The samples of the seconds that ended after the Unix time {@code millis}, oldest first. */
     synchronized List<PastSecond> after(long millis) {
         return seconds.stream().filter(second -> second.getAtMillis() > millis).toList();
     }

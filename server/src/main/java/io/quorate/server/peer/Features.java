@@ -74,7 +74,7 @@ public record Features(Map<ProgramId, String> jars) {
         return new Features(jars);
     }
 
-    /** Lists the features in a status. */
+    /** Adds these features to a status reply. */
     public StatusReply.Builder addTo(StatusReply.Builder status) {
         jars.forEach(
                 (id, jar) ->

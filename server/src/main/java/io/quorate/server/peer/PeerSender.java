@@ -10,8 +10,8 @@ import io.quorate.server.config.NodeConfig;
 /** Sends the server's own messages, outside any consensus group. */
 record PeerSender(NodeConfig config, Transport transport) {
     /**
-     * The kind of a request's envelope. The kinds are the same in all reserved groups of the
-     * server.
+     * The envelope kind of a request. The server sends its own messages under reserved group
+     * numbers, and uses the same kinds under all of them.
      */
     static final int REQUEST = 0;
 

@@ -44,7 +44,10 @@ public final class RecurringTask {
         this.step = step;
     }
 
-    /** The result of a step that has finished synchronously, and runs again after this delay. */
+    /**
+     * The value for a run to return if it has finished synchronously, and the task should run again
+     * after this delay.
+     */
     public static CompletionStage<Long> againAfter(long delayMillis) {
         return CompletableFuture.completedFuture(delayMillis);
     }

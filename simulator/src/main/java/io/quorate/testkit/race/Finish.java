@@ -57,8 +57,8 @@ public final class Finish {
     }
 
     /**
-     * The time from a command to its application on the leader, or from a read to its result, in
-     * milliseconds.
+     * The given quantile of the latency, in milliseconds: the time from a command to its
+     * application on the leader, or from a read to its result.
      */
     public double latencyMillis(double quantile) {
         return millis(latencies, quantile);
@@ -74,7 +74,7 @@ public final class Finish {
         return replacements.size();
     }
 
-    /** The time that it took to replace all voters, in milliseconds. */
+    /** The given quantile of the times that it took to replace all voters, in milliseconds. */
     public double replacementMillis(double quantile) {
         return millis(replacements, quantile);
     }

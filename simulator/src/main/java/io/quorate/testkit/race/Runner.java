@@ -61,7 +61,10 @@ final class Runner<M> implements Effects<M> {
         return core != null && boot == wanted;
     }
 
-    /** Starts the process. The state machine is durable, and keeps its position. */
+    /**
+     * Starts the simulated process. Its state machine counts as durable, so it resumes at the
+     * position that it had reached before.
+     */
     void start() {
         boot++;
         long seed = race.seed() * 31 + number * 7L + boot;

@@ -32,7 +32,7 @@ final class Packets<M> {
         return codec.decode(packets.get(number).message());
     }
 
-    /** The numbers of the messages that a node sends, sorted. */
+    /** The numbers that identify the messages in {@code sent}, in ascending order. */
     int[] numbers(NodeId from, List<Sent<M>> sent) {
         int[] found = new int[sent.size()];
         for (int i = 0; i < found.length; i++) {

@@ -21,7 +21,10 @@ public enum Fault {
     ONE_WAY_CUT,
     /** Processes die, also between any two effects, and start again. */
     CRASH,
-    /** A crash loses, tears or garbles data that was not synced. Otherwise all data survives. */
+    /**
+     * A crash loses, tears or garbles data that was not synced. Without this fault, all data
+     * survives a crash.
+     */
     POWER_LOSS,
     /** State machines come back from a crash at an earlier position. */
     STATE_LOSS,

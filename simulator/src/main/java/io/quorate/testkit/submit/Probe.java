@@ -99,9 +99,9 @@ class Probe<S extends StateMachine> implements StateMachine {
     }
 
     /**
-     * The probe of a durable state machine. The reference copy, with which the replicas are
-     * compared, commits each command at once, so that the effect of each single command can be
-     * compared; replicas commit whole batches.
+     * Wraps a durable state machine. The reference copy, with which the replicas are compared,
+     * commits each command at once, so that the effect of each single command can be compared;
+     * replicas commit whole batches.
      */
     private static final class Durable<S extends StateMachine> extends Probe<S>
             implements DurableStateMachine {

@@ -30,11 +30,12 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS. Connections that are opened after a change of the files use the new ones.
+ * Mutual TLS. Connections that are opened after a change of the certificate files use the new
+ * files.
  *
- * <p>The caller checks that the peer's certificate names the host that it dialed, unless {@code
- * tls_host_name} is off. In the Quorate handshake that follows, each side checks that the other's
- * certificate was issued for the node that it claims to be.
+ * <p>The connecting side checks that the peer's certificate names the host that it dialed, unless
+ * {@code tls_host_name} is off. In the Quorate handshake that follows, each side checks that the
+ * other's certificate was issued for the node that it claims to be.
  */
 final class Tls {
 
@@ -113,8 +114,8 @@ final class Tls {
 
     /**
      * The identity in the certificate of the other end of a connection; empty if that certificate
-     * is no longer trusted. The check is repeated here because a new connection may resume a TLS
-     * session that is older than the current files.
+     * is no longer trusted. Trust is checked again here, after the handshake, because a new
+     * connection may resume a TLS session from before the certificate files were last reloaded.
      */
     Optional<CertificateIdentity> peer(Attributes connection) {
         SSLSession session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);

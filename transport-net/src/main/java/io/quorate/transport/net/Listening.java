@@ -26,8 +26,8 @@ final class Listening {
     }
 
     /**
-     * Registers this thread as a caller until {@link #leave}. Returns false if the listener was
-     * removed, or this thread is already registered.
+     * Registers this thread as being in a call of the listener, until {@link #leave}. Returns false
+     * if the listener was removed, or this thread is already registered.
      */
     synchronized boolean enter() {
         return !ended && inside.add(Thread.currentThread());
@@ -59,7 +59,10 @@ final class Listening {
         ended = true;
     }
 
-    /** Waits until the deadline for the calls in progress on other threads. */
+    /**
+     * Waits for the calls of the listener that are in progress on other threads to end, but not
+     * beyond the deadline.
+     */
     synchronized void awaitEnd(long deadlineNanos) {
         boolean interrupted = false;
         while (busy()) {

@@ -61,7 +61,8 @@ final class Copy {
     /**
      * Imports all leases and keys into the store.
      *
-     * @throws SourceException with the code OUT_OF_RANGE if the revision is compacted meanwhile
+     * @throws SourceException with the code OUT_OF_RANGE if the source compacts the revision that
+     *     is being copied
      */
     void run() throws InterruptedException {
         addLeases(source.leases());
@@ -118,8 +119,8 @@ final class Copy {
     }
 
     /**
-     * Imports the leases, except those that have expired at the source since the copied revision.
-     * The store then expires their keys.
+     * Imports the leases, except those that have expired at the source since the revision that is
+     * being copied. The store later expires the keys of the omitted leases.
      */
     private void addLeases(List<Long> ids) throws InterruptedException {
         for (int start = 0; start < ids.size(); start += LEASES_AT_ONCE) {

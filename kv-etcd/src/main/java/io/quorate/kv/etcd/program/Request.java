@@ -9,7 +9,8 @@ import java.util.Optional;
 public sealed interface Request {
 
     /**
-     * The maximum size of a key. It is limited so that one step of a deletion can delete any key.
+     * The maximum size of a key. A large deletion runs in steps of limited size (see {@link
+     * Deletions}), and even the largest key must fit into one step.
      */
     int KEY_BYTES_MAX = 64 << 10;
 
@@ -108,14 +109,14 @@ public sealed interface Request {
     record BeginImport() implements OfImport {}
 
     /**
-     * Imports leases and keys, and returns a {@link Result.Done}. The key lists of the leases are
-     * empty.
+     * Imports leases and keys, and returns a {@link Result.Done}. The {@code leases} list no keys,
+     * since each of the {@code entries} names its lease.
      */
     record Import(long token, List<Result.Lease> leases, List<Entry> entries) implements OfImport {}
 
     /**
      * Ends an import, and returns a {@link Result.Done}. The store's revisions continue above
-     * {@code revision}.
+     * {@code revision}. Unless {@code keepsData} is set, the imported keys and leases are removed.
      */
     record EndImport(long token, long revision, boolean keepsData) implements OfImport {}
 

@@ -24,7 +24,7 @@ import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
 import java.util.List;
 
-/** All methods of the API at one node. Thread-safe. */
+/** All methods of etcd's API, as one node serves them. Thread-safe. */
 public final class EtcdServices {
 
     /**

@@ -18,7 +18,7 @@ abstract class LongCall implements CallListener {
     private final LongCalls calls;
     private volatile boolean ended;
 
-    /** The last step that was passed to {@link #await}. */
+    /** The future that was last passed to {@link #await}. It is cancelled when the call ends. */
     private volatile @Nullable CompletableFuture<?> awaited;
 
     LongCall(Call call, KvRole role, LongCalls calls) {

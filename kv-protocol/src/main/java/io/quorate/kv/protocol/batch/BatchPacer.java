@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the next batch is sent, with one batch in flight at a time. Requests that arrive
- * meanwhile form the next batch, so batches grow with the load. Only its loop may call it.
+ * meanwhile form the next batch, so batches grow with the load. It may be called only on its {@link
+ * CallLoop}.
  *
  * <p>Busy clients send their next request as soon as they get a reply. So after a batch, the pacer
  * can wait (linger) for those requests for a fraction of the time that the batch took. Otherwise
