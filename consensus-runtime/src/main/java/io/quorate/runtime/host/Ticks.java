@@ -8,9 +8,9 @@ package io.quorate.runtime.host;
  * tick intervals have passed. A leader's lease relies on this: a follower that hears from the
  * leader promises not to help elect another one for a time, and counts that time in ticks.
  *
- * <p>Invariant: after a pause, such as a long garbage collection, a core receives no more ticks at
- * once than {@link #sleep} allowed to be postponed. So it does not suspect its peers because of the
- * time in which it was not running.
+ * <p>Invariant: after a pause, such as a long garbage collection, a core receives at once at most
+ * the ticks that {@link #sleep} allowed to be postponed, plus one. So it does not suspect its peers
+ * because of the time in which it was not running.
  */
 final class Ticks {
 

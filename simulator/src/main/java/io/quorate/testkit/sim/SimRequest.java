@@ -17,7 +17,10 @@ public record SimRequest(
     /** A request for worlds of all kinds. */
     public static final SimRequest ANY = new SimRequest(null, null, null);
 
-    /** Returns {@code options} with the values that this request sets. */
+    /**
+     * Returns {@code options} with the number of nodes and the time with faults, where this request
+     * sets them. The quorum is not part of the options.
+     */
     public SimOptions applyTo(SimOptions options) {
         SimOptions result = options;
         if (nodes != null) {
