@@ -19,7 +19,7 @@ public interface EnvelopeListener {
         return false;
     }
 
-    /** Wraps {@code listener} to declare it {@link #isPrompt prompt}. */
+    /** Wraps {@code listener} to declare that it always returns quickly; see {@link #isPrompt}. */
     static EnvelopeListener prompt(EnvelopeListener listener) {
         return new EnvelopeListener() {
             @Override

@@ -18,7 +18,10 @@ public sealed interface Mutation {
      */
     Bytes key();
 
-    /** The value before any versionstamp is put in; empty if there is none. */
+    /**
+     * The value as the client sent it, before a versionstamp replaces any placeholder in it; empty
+     * if the mutation has no value.
+     */
     default Bytes value() {
         return Bytes.EMPTY;
     }

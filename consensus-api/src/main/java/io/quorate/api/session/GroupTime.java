@@ -39,8 +39,8 @@ public final class GroupTime implements LongSupplier {
     }
 
     /**
-     * Discards the earlier samples, and takes a new one. Call it after the group has agreed on a
-     * time that may be earlier than those samples predict.
+     * Discards the earlier samples of the group's time, and takes a new one. Call it after the
+     * group has agreed on a time that may be earlier than the time extrapolated from those samples.
      */
     public void restart() {
         seen.set(applied.getAsLong() - readings.monotonicMillis());

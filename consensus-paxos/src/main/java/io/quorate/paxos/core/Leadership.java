@@ -46,7 +46,8 @@ final class Leadership {
     private long barrier;
 
     /**
-     * @param leasePromise checks whether the promise of a voter is long enough for a lease
+     * @param leasePromise checks whether a voter has promised not to elect another leader for long
+     *     enough to support a lease
      */
     Leadership(Candidate won, PaxosConfig config, NodeId self, LeasePromise leasePromise) {
         this.ballot = won.ballot();
@@ -89,8 +90,9 @@ final class Leadership {
     }
 
     /**
-     * Whether this leader's barrier, its first new value, is chosen. The leader then knows all
-     * slots that earlier leaders decided.
+     * Whether this leader's barrier is chosen: a marker value that it proposes before any new
+     * command, like the no-op of a new Raft leader. The leader then knows all slots that earlier
+     * leaders decided.
      */
     boolean isComplete() {
         return barrier > 0 && committed() >= barrier;
@@ -188,8 +190,8 @@ final class Leadership {
     }
 
     /**
-     * Sends the newest configuration to the members that lack it. Without it, they may not know the
-     * nodes from which they could fetch it.
+     * Sends the newest configuration to the members that lack it. They may be unable to fetch it
+     * themselves, because the nodes that have it may be known only from that configuration.
      */
     void sendConfiguration(Acceptor acceptor, Effects<PaxosMessage> effects) {
         Configuration newest = chosenNext().orElse(configuration);
@@ -233,7 +235,7 @@ final class Leadership {
         waiting.addLast(new Waiting(id, command));
     }
 
-    /** Assigns slots to waiting commands, as far as the window allows. */
+    /** Assigns slots to waiting commands, within the limits on slots and bytes in flight. */
     void assign(long waitingBytes, long now, Effects<PaxosMessage> effects) {
         while (!waiting.isEmpty()
                 && next == null
@@ -245,7 +247,11 @@ final class Leadership {
         }
     }
 
-    /** Accepts and sends the new proposals. */
+    /**
+     * Accepts the unsent proposals at this node's own acceptor, and sends them to the peers. If
+     * there are none, sends a heartbeat if reads need one or the commit position has not been
+     * announced.
+     */
     void flush(Acceptor acceptor, Effects<PaxosMessage> effects) {
         if (!unsent.isEmpty()) {
             List<Item> items = unsent;
@@ -318,7 +324,10 @@ final class Leadership {
         return peers.wantedFrom(now, ticks);
     }
 
-    /** Assigns the read index to the waiting reads. The next round of messages must confirm it. */
+    /**
+     * Assigns the read index to the waiting reads. They are released once a quorum has acknowledged
+     * the next round of messages, which confirms that this node still leads.
+     */
     void startReads(long decided) {
         if (isComplete() && next == null) {
             reads.begin(Math.max(committed(), decided), broadcast.nextSeq());

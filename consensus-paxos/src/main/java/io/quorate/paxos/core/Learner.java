@@ -220,8 +220,9 @@ final class Learner {
     }
 
     /**
-     * The slot up to which phase 1 has nothing to recover. This includes chosen slots that still
-     * wait for the state machine, but stops at the first configuration among them, which is not in
+     * The slot up to which this node knows all chosen values, so that phase 1 need not recover
+     * them. It includes chosen slots that were not handed to the state machine yet, but stops
+     * before the first of those that holds a configuration, since that configuration is not in
      * effect yet.
      */
     long settled() {

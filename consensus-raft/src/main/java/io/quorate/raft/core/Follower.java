@@ -65,8 +65,8 @@ final class Follower implements Role {
     public void onTick(Effects<RaftMessage> effects) {
         expireReads(effects);
         if (hasVoted && leader.isEmpty() && !node.terms().isDurable()) {
-            // Do not count this tick: the candidate is waiting for this node's vote to be synced,
-            // and a new term would wait for the same disk.
+            // Do not count this tick toward the election timeout: the candidate is waiting for this
+            // node's vote to be synced, and a new election would wait for the same disk.
             return;
         }
         silentTicks++;
@@ -160,10 +160,10 @@ final class Follower implements Role {
     }
 
     /**
-     * Whether a sync delays the replies for so long that the leader could consider this node down.
-     * The node then also replies to a heartbeat at once, confirming only what is durable already.
-     * That stops after the stall timeout, so that a dead disk does not count towards the leader's
-     * quorum.
+     * Whether a slow disk sync delays this node's replies for so long that the leader could
+     * consider it down. If so, the node sends an extra, immediate reply to each heartbeat,
+     * confirming only what is durable already. False again after the stall timeout, so that a node
+     * with a dead disk does not count towards the leader's quorum.
      */
     private boolean isBehindSlowSync() {
         RaftConfig.Timing timing = node.config().timing();

@@ -120,9 +120,9 @@ final class MembershipChanger {
     }
 
     /**
-     * Begins the joint configuration when enough of the remaining voters have replied. A new leader
-     * does not know yet which nodes are down, and if too many are, the joint configuration has no
-     * quorum and cannot be undone.
+     * Appends the joint configuration once enough of the voters that will remain have replied to
+     * this leader. The wait is needed because a new leader does not know yet which nodes are down.
+     * If too many are, the joint configuration has no quorum and cannot be undone.
      */
     private void changeVoters(Change wanted, Configuration current, Effects<RaftMessage> effects) {
         MembershipChange request = wanted.request();

@@ -76,7 +76,7 @@ final class Replication {
     }
 
     /**
-     * The priority that a peer reported in its newest reply, or {@link
+     * The election priority that a peer reported in its newest reply, or {@link
      * AppendEntriesReply#NO_CLAIM}.
      */
     int priority(NodeId peer) {
@@ -164,9 +164,10 @@ final class Replication {
     // ---- sending ----
 
     /**
-     * Sends at least one message to each peer. It carries entries if the peer lacks some and its
-     * in-flight limits allow. A lost probe is not repeated: the reply to the heartbeat also shows
-     * whether the logs match.
+     * Sends each peer at least one message, which carries entries if the peer lacks some and its
+     * in-flight limits allow. A lost probe (an append that tests where the peer's log matches the
+     * leader's) is not repeated, since the reply to the heartbeat also shows whether the logs
+     * match.
      */
     void heartbeat(Effects<RaftMessage> effects) {
         peers.forEach((id, progress) -> send(id, progress, true, effects));
@@ -289,9 +290,10 @@ final class Replication {
     // ---- replies ----
 
     /**
-     * Processes a reply.
+     * Processes a peer's reply to AppendEntries.
      *
-     * @return false if it belongs to an earlier session
+     * @return false if the reply is stale: it answers a message from before this leader created its
+     *     current {@link Progress} for the peer
      */
     boolean onReply(NodeId from, AppendEntriesReply reply, Effects<RaftMessage> effects) {
         Progress progress = peers.get(from);

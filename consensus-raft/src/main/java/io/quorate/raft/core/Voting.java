@@ -85,8 +85,8 @@ final class Voting {
         if (!node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex())
                 && request.term() == terms.current()
                 && node.role() instanceof Follower follower) {
-            // This node's log is more up to date than the candidate's, so it should start its own
-            // election soon instead of backing off.
+            // This node's log is more up to date than the candidate's, so this node should start
+            // its own election soon instead of backing off.
             node.resetBackoff();
             follower.shortenTimeout();
         }

@@ -75,8 +75,8 @@ record GenerationFactory(
     }
 
     /**
-     * The settings that all nodes must use: those given with the change, plus this node's values
-     * for the engine's group-wide settings.
+     * The engine settings that all nodes must use after an engine change: those in {@code request},
+     * plus this node's values for the engine's group-wide settings.
      */
     Map<String, String> sharedSettings(ControlMessage.PrecheckRequest request) {
         Settings own = settings(request.engine(), request.settings());

@@ -104,15 +104,16 @@ final class Succession implements GenerationMachine.Listener {
                     factory.createEngine(
                             ended, GenerationMachine.ended(state, ended, target, this)));
         }
-        // A crash may have interrupted the release of dropped generations.
+        // Free the storage of the generations that were dropped from the chain, in case a crash
+        // interrupted that.
         for (int number = 0; number < chain.oldest().number(); number++) {
             engines.release(number, chain);
         }
     }
 
     /**
-     * The newest stored generation that {@link #hasStateFor} allows to start, or else the oldest
-     * one.
+     * The newest stored generation for which {@link #hasStateFor} is true; the oldest generation if
+     * there is none.
      */
     private Generation newestWithState() {
         List<Generation> all = chain.all();
@@ -171,8 +172,8 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /**
-     * Derives the phase from the active engine's state machine, which may have closed or reopened
-     * the generation on the apply thread.
+     * Derives the phase from the active engine's state machine, which may meanwhile have applied a
+     * {@link Seal.Close} or {@link Seal.Reopen} on the apply thread.
      */
     private void updatePhase() {
         if (phase.isSwitching()) {
@@ -302,7 +303,8 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /**
-     * Performs those of steps 4 to 6 of GENERATIONS.md that the current phase has not completed.
+     * Creates the new generation's storage, records the generation, and starts its engine (steps 4
+     * to 6 of GENERATIONS.md), skipping the steps that are already complete.
      */
     private void switchEngines() throws IOException {
         boolean campaigns =
@@ -332,8 +334,9 @@ final class Succession implements GenerationMachine.Listener {
 
     private void createStorage(Generation generation) throws IOException {
         if (chain.current().number() == 0) {
-            // Assigning the storage to another engine name stops older builds from opening it, but
-            // overwrites the first engine's name. So first store the chain, which keeps that name.
+            // The storage's manifest names its engine. Replacing that name with StoredGroup.CHANGED
+            // stops older builds from opening the storage, but loses the first engine's name. So
+            // first store the chain, which keeps that name.
             store(chain);
             factory.stores().shared().rename(StoredGroup.CHANGED);
         }

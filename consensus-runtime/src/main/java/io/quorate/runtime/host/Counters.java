@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** The counters of a replica. Thread-safe. */
 final class Counters {
 
-    /** The counters. There is also one for each kind of event. */
+    /**
+     * The quantities that are counted. Events are counted separately, by {@link EngineEvent.Kind}.
+     */
     enum Count {
         PROPOSALS,
         READS,

@@ -17,7 +17,10 @@ public interface GroupHost extends EngineHost {
     /** New lanes on the node's threads. */
     Lanes lanes();
 
-    /** New lanes on the node's threads, with a loop lane that may block on the disk. */
+    /**
+     * New lanes on the node's threads. Unlike with {@link #lanes}, tasks on their {@link
+     * Lanes#loop} lane may block on disk I/O.
+     */
     Lanes blockingLanes();
 
     /** The limits on memory, snapshots and transfers that the node's groups share. */
@@ -60,8 +63,8 @@ public interface GroupHost extends EngineHost {
     boolean isPreferred(List<NodeId> voters);
 
     /**
-     * Whether the group has never received a message on this node, so that no leader's lease
-     * depends on this replica.
+     * Whether the group has never received a message on this node. If so, this replica cannot have
+     * promised a leader not to campaign during that leader's lease.
      */
     boolean isNew();
 }

@@ -29,8 +29,8 @@ public final class NodeBudget {
     }
 
     /**
-     * The budgets of a context's node; unlimited for a replica that does not run on a node with
-     * many groups.
+     * The budgets of the node that hosts the replica of {@code context}. A replica that does not
+     * run on a node with many groups gets budgets of its own, with no memory limit.
      */
     public static NodeBudget of(EngineContext context) {
         return GroupHost.of(context)

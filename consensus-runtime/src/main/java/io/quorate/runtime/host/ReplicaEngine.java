@@ -48,7 +48,8 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaEngine.class);
 
     /**
-     * A message up to this size does not count toward the node's budget, so heartbeats always pass.
+     * A received message up to this size does not count toward the node's memory budget, so
+     * heartbeats are not dropped when that budget is exhausted.
      */
     private static final int UNCOUNTED_BYTES = 1 << 10;
 
@@ -194,8 +195,8 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
                 || count == 0
                 || hasTooLarge(commands)
                 || reserve(count, bytes) != null) {
-            // Propose one by one: commands that fit are admitted, and each other gets its own
-            // error.
+            // Propose the commands one by one, so that those within the limits are admitted, and
+            // each of the rest gets its own error.
             return ConsensusEngine.super.proposeAll(commands);
         }
         ProposalBatch batch = new ProposalBatch(commands, deadline(), () -> release(count, bytes));
@@ -448,7 +449,8 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     private void publish(EngineEvent event) {
         counters.add(event.kind());
         if (event.kind() == EngineEvent.Kind.FAILED) {
-            // A failed replica drops its messages unread.
+            // A failed replica drops its queued messages unread, so stop counting them toward the
+            // node's memory budget.
             messageShare.close();
         }
         for (EngineListener listener : listeners) {

@@ -21,7 +21,7 @@ final class RequestTable {
     }
 
     /**
-     * @param onComplete completes {@code outcome} with its value
+     * @param onComplete completes {@code outcome} normally; it is run when the request succeeds
      */
     void add(long id, CompletableFuture<?> outcome, Runnable onComplete, long deadlineNanos) {
         pending.put(id, new Pending(outcome, onComplete, deadlineNanos));

@@ -70,7 +70,9 @@ final class Catalog {
                         .collect(Collectors.toSet()));
     }
 
-    /** The current entries. Callers must not change them. */
+    /**
+     * The node's groups as the catalog currently lists them. Callers must not change the result.
+     */
     CatalogContents contents() {
         return contents;
     }

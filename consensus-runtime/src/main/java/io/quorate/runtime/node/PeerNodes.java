@@ -25,8 +25,8 @@ final class PeerNodes {
     private final Map<NodeId, PeerNode> peers = new ConcurrentHashMap<>();
 
     /**
-     * For each node, its addresses, oldest first, with the number of member lists that contain each
-     * address. Guarded by this.
+     * For each node, its addresses, oldest first. Each address has a reference count: how many
+     * member lists (the configured one, and those of the open groups) contain it. Guarded by this.
      */
     private final Map<NodeId, LinkedHashMap<String, Integer>> addresses = new TreeMap<>();
 

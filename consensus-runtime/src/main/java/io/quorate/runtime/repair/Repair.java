@@ -143,8 +143,8 @@ public final class Repair implements AutoCloseable {
      */
     private boolean needsSnapshot(int log, long applied) {
         if (directory.isPresent()) {
-            // On a shared storage, each group replaces its damaged snapshot when it is opened, so
-            // that the other groups need not wait for it.
+            // On a shared storage, a group's damaged snapshot is replaced later, when that group is
+            // opened, so that the other groups need not wait for the replacement.
             return false;
         }
         boolean hasNewer =
@@ -279,7 +279,10 @@ public final class Repair implements AutoCloseable {
                                         .collect(Collectors.joining(" and "))));
     }
 
-    /** Closes the link's lanes. The storage and the transport stay open. */
+    /**
+     * Stops exchanging repair messages with peers, and closes the lanes of the {@link RepairLink}.
+     * The storage and the transport stay open.
+     */
     @Override
     public void close() {
         link.close();

@@ -29,7 +29,7 @@ final class PeerClocks {
 
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The interval of requests while a member has never answered. */
+    /** The interval between clock requests to a member that has never answered one. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final EngineContext context;
@@ -118,9 +118,9 @@ final class PeerClocks {
     }
 
     /**
-     * How far the group's time may still jump ahead of a timestamp; 0 once all members have
-     * answered. Until then, the median of the known clocks may be a clock that is behind, and the
-     * clock that is furthest ahead may be the correct one.
+     * How far the group's time may still jump ahead of {@code timestamp} as more clocks become
+     * known; 0 once all members have reported their clocks. Until then, the median of the known
+     * clocks may be too early, and the clock that is furthest ahead may be the correct one.
      */
     long possibleJumpMillis(Membership members, long timestamp) {
         boolean areAllKnown =
@@ -136,7 +136,10 @@ final class PeerClocks {
         return hasPeerSeenBlank || hasAppliedBlank.getAsBoolean();
     }
 
-    /** Whether a node is this one, or is known to understand session commands. */
+    /**
+     * Whether a node is this one, or has reported its clock, which shows that its build understands
+     * session commands.
+     */
     boolean hasAnswered(NodeId node) {
         return lacksRows.containsKey(node);
     }

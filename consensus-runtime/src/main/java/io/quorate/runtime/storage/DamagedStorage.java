@@ -125,8 +125,9 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
             throw refusal(disk, "its engine cannot repair a log");
         }
         survey.run(mark);
-        // The LogSurvey has succeeded, which proves that the redundant copies of the metadata files
-        // are up to date, even if the SyncedMark file is lost.
+        // The redundant copies of the metadata files are up to date, because the last run kept
+        // redundant data. The sync marker shows that. If the marker is lost, the survey shows it,
+        // since it then succeeds only if the last batch has an outline (a redundant summary).
         redundancy.restoreFromCopies();
         NoteFile.checkAll(disk, incarnation());
         snapshots.putAll(FileSnapshotStore.openAll(disk, redundancy));
@@ -141,7 +142,10 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         return refusal(disk, why);
     }
 
-    /** See {@link io.quorate.api.Storage#incarnation}. */
+    /**
+     * The random ID that the storage got when it was created; see {@link
+     * io.quorate.api.Storage#incarnation}.
+     */
     public UUID incarnation() {
         return manifest.identity().incarnation();
     }
@@ -156,7 +160,10 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         return manifest.identity().engine();
     }
 
-    /** See {@link io.quorate.api.Storage#note}. */
+    /**
+     * The metadata record that was last stored for a group; see {@link
+     * io.quorate.api.Storage#note}.
+     */
     public Optional<Bytes> note(int group) {
         return redundancy.note(manifest.identity(), group);
     }
@@ -228,7 +235,8 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
     }
 
     /**
-     * As {@link #replace(Map)}, for a shared storage.
+     * Replaces all logs atomically and durably, like {@link #replace(Map)}, in a storage that
+     * several groups share.
      *
      * @param isKept whether a log without a replacement is still needed. Such a log is rewritten
      *     from its outlines (its records without their commands), so it must hold no commands

@@ -234,7 +234,10 @@ final class SegmentFiles implements AutoCloseable {
         }
     }
 
-    /** Makes the files that wait to be reused obsolete, so that their disk space can be freed. */
+    /**
+     * Queues the files of released segments for removal instead of keeping them for reuse, so that
+     * their disk space can be freed.
+     */
     synchronized void discardRetired() {
         retired.forEach(this::removeLater);
         retired.clear();

@@ -78,9 +78,9 @@ final class WalFiles {
         SegmentFiles files = new SegmentFiles(disk, segmentBytes, manifest, redundancy);
         files.prepare();
         removeLeftovers(disk, files.manifest());
-        // Store an upper bound for the end of the log in the sync marker now. Without one, the next
-        // start would assume that repair was disabled, and discard the copies of the metadata
-        // records as stale.
+        // Store an upper bound for the end of the log in the sync marker now. A marker without one
+        // means that the storage ran without redundant data for repairs, so the next start would
+        // discard the redundant copies of the metadata records as stale.
         mark.sync(redundancy.upperBound(1, false));
         LogWriter writer = new LogWriter(files, mark, null, 0, 1);
         return new Opened(files, writer, new TreeMap<>(), new TreeMap<>());

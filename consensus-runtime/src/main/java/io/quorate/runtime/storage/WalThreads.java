@@ -10,7 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The commit thread and the file thread of a storage in production, and its directory lock. */
+/**
+ * The two threads of a storage outside the simulator, one for commits and one for file maintenance,
+ * and the lock on the storage's directory.
+ */
 final class WalThreads {
 
     /** The time between two checks for free space on a full disk. */

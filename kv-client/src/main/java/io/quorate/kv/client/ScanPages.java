@@ -67,8 +67,8 @@ final class ScanPages {
     private boolean checkScheduled;
 
     /**
-     * When the current timeout began: when the user started to wait or, if the user is not waiting,
-     * when the last attempt to open a stream started.
+     * The time from which the client's timeout is measured: when the user started to wait for a
+     * page or, if the user is not waiting, when the last attempt to open a stream started.
      */
     private long waitingSinceNanos;
 
@@ -88,8 +88,8 @@ final class ScanPages {
     }
 
     /**
-     * The default silence timeout, which leaves time to try another node within the client's
-     * timeout.
+     * The default for how long a node may be silent before the scan moves to another node. It
+     * leaves time to try that other node within the client's timeout.
      */
     static long silenceTimeoutNanos(long timeoutNanos) {
         return Math.max(SILENCE_NANOS_MIN, Math.min(SILENCE_NANOS_MAX, timeoutNanos / 2));
@@ -128,12 +128,14 @@ final class ScanPages {
         return next;
     }
 
-    /** See {@link KvScan#version}. */
+    /** The version at which all entries are read, once it is known; see {@link KvScan#version}. */
     synchronized OptionalLong version() {
         return rest.hasVersion() ? OptionalLong.of(rest.getVersion()) : OptionalLong.empty();
     }
 
-    /** See {@link KvScan#hasMore}. */
+    /**
+     * Whether the range has more entries than the scan's limit allowed; see {@link KvScan#hasMore}.
+     */
     synchronized boolean hasMore() {
         return hasMore;
     }

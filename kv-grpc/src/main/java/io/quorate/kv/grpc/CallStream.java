@@ -65,7 +65,10 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private final Callbacks callbacks;
     private final PendingCalls<StreamedCall<?, ?>> calls;
 
-    /** For each method, how many of the next calls bypass the stream. */
+    /**
+     * For each method that has recently had a reply too large for this stream, how many of its next
+     * calls are sent as unary calls instead.
+     */
     private final Map<KvMethod<?, ?>, Integer> unaryCallsLeft = new ConcurrentHashMap<>();
 
     private volatile State state = State.OPENING;

@@ -7,7 +7,8 @@ import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 
 /**
- * The client protocol {@code grpc}: the service {@code quorate.kv.v1.KvService} and its companions.
+ * The client protocol {@code grpc}: the gRPC services {@code quorate.kv.v1.KvService}, {@code
+ * KvCalls} and {@code AdminService}.
  */
 public final class GrpcKvProtocol implements KvProtocol {
 

@@ -23,8 +23,8 @@ final class GrpcSink<A extends Message> implements KvSink<A> {
         this.call = call;
         this.unread = unread;
         call.setOnCloseHandler(unread::close);
-        // On a disconnect, only release the unread bytes. attach() later sets a handler that also
-        // cancels the stream.
+        // On a disconnect, only stop counting this call's unread replies toward the connection's
+        // limit. attach() later sets a handler that also cancels the stream.
         call.setOnCancelHandler(unread::close);
     }
 

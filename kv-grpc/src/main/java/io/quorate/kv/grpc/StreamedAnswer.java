@@ -8,8 +8,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a call on the shared stream: a reply, a failure, or the instruction to repeat it as
- * a unary call.
+ * The answer to a call on the gRPC stream that carries many calls: a reply, a failure, or the
+ * instruction to repeat the call as a unary call.
  */
 record StreamedAnswer(long id, int field, @Nullable Message result, int bytes)
         implements BatchCodec.Item {

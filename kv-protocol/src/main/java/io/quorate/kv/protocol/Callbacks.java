@@ -33,8 +33,9 @@ public final class Callbacks {
             Executors.newCachedThreadPool(CallbackThread::new);
 
     /**
-     * Schedules the check for a blocked worker. It uses the JDK's shared timer, because tasks may
-     * still wait for each other after the last connection and its event loop have closed.
+     * Schedules the check for a blocked worker thread. It uses the JDK's shared timer and not an
+     * event loop, because a task may block on a later task even after the last connection and its
+     * event loop have closed.
      */
     private static final Executor CHECK_TIMER =
             CompletableFuture.delayedExecutor(
@@ -86,7 +87,7 @@ public final class Callbacks {
 
     /** Starts a worker for the queued tasks, unless one is making progress. */
     public void wake() {
-        // Count the queued tasks before starting a worker, which would remove one at once.
+        // Count the queued tasks first, because a new worker would take one off the queue at once.
         boolean several = hasSeveral();
         Worker worker = current.get();
         boolean started = (worker == null || worker.isBlocked()) && replace(worker);

@@ -61,7 +61,10 @@ public record KvTls(
         return new KvTls(Optional.empty(), Optional.empty(), Optional.of(authorities));
     }
 
-    /** Returns a copy that takes the content of its files from {@code loaded}. */
+    /**
+     * Returns a copy that gets the certificate, the key and the trusted authorities from {@code
+     * loaded} instead of reading their files.
+     */
     public KvTls from(Supplier<LoadedTls> loaded) {
         return new KvTls(certificate, key, trust, Optional.of(loaded));
     }

@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 final class RangePaging {
 
     /**
-     * Accepts any staleness. A node that has returned one page already has the version at which the
-     * range is read, and later pages need no newer version.
+     * The freshness for pages after the first, which accepts any staleness. A node that has
+     * returned one page already has the version at which the range is read, and later pages need no
+     * newer version.
      */
     private static final Freshness ANY =
             Freshness.newBuilder()

@@ -20,8 +20,8 @@ final class TokenFileConnection implements KvConnection {
     private volatile Opened current;
 
     /**
-     * The connection with the previous token. It stays open, so that its calls in flight can
-     * finish.
+     * The connection that uses the token from before the last token change. It stays open, so that
+     * its calls in flight can finish.
      */
     private volatile @Nullable KvConnection previous;
 
@@ -131,7 +131,10 @@ final class TokenFileConnection implements KvConnection {
         }
     }
 
-    /** Turns the refusal of a token that has been replaced into a failure that is retried. */
+    /**
+     * Wraps the sink of a stream. If the node refuses a token that has since been replaced in its
+     * file, reports a retryable failure instead.
+     */
     private final class Resuming<A> implements KvSink<A> {
         private final Opened used;
         private final KvSink<A> sink;

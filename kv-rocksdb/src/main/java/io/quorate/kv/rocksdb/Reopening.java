@@ -58,7 +58,8 @@ final class Reopening {
     }
 
     /**
-     * Whether the shortage is over, and the store should be opened again.
+     * Whether the store, whose writes were paused for lack of disk space or file descriptors,
+     * should be opened again because the shortage is over.
      *
      * @param mayResume whether RocksDB may still resume by itself
      * @param unwrittenBytes what the store will write once it can

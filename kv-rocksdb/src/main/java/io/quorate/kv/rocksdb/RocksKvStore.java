@@ -322,8 +322,8 @@ final class RocksKvStore implements KvStore {
             return databases.buildNext(newPosition, in);
         } catch (IOException e) {
             if (databases.directory().isAmbiguous()) {
-                // After a restart the store may use the new database, so nothing must be written to
-                // the old one.
+                // The restore has failed, but a restart may still select the newly built database.
+                // So refuse writes: they would go to the old one.
                 locks.refuseWrites(e);
             }
             throw e;

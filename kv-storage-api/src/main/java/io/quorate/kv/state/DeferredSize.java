@@ -23,8 +23,8 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
     private static final int SAMPLES = 1_000;
 
     /**
-     * The size of the deferred writes in a state. Returns this object, as a cached result, if the
-     * state has not changed.
+     * How much the store will grow once the deferred writes of {@code state} reach their column
+     * families. Returns this object, as a cached result, if the state has not changed.
      */
     DeferredSize in(StateView state) {
         PackedMeta meta = state.meta();
@@ -70,8 +70,8 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
     }
 
     /**
-     * How much the store grows by the deferred writes of one key in one segment, starting with
-     * {@code first}.
+     * How much the store grows by the deferred writes to one key in one {@link Segment} of the
+     * history. {@code first} is the first of these writes.
      */
     private static StoreSize growth(Write first, FamilyReader reader) {
         PackedMeta meta = reader.state().meta();

@@ -11,7 +11,7 @@ import java.util.Objects;
 /** Applies the commands that call a program or wake it up. Runs on the applying thread. */
 final class ProgramRunner {
 
-    /** The delay before a wake-up that has failed runs again. */
+    /** The delay before a program's scheduled wake-up is retried after it has failed. */
     private static final long WAKE_RETRY_MILLIS = 1_000;
 
     private final ProgramVersions versions;

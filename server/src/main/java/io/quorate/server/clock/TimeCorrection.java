@@ -50,9 +50,9 @@ public final class TimeCorrection implements NodeService, StatusPart {
     private static final long CALLS_WAIT_MILLIS = 750;
 
     /**
-     * Once a gap between the cluster's time and the clocks has lasted this long, delayed clock
-     * readings from peers cannot be its cause. It is then corrected even if this node's own clock
-     * does not confirm it.
+     * Once a gap between the cluster's time and the nodes' clocks has lasted this long, delayed
+     * clock readings from peers cannot be its cause. The gap is then corrected even if this node's
+     * own clock disagrees with most clocks.
      */
     private static final long LASTING_MILLIS = 5_000;
 
@@ -137,8 +137,9 @@ public final class TimeCorrection implements NodeService, StatusPart {
                 && (gap.isConfirmed() || hasLasted(seen, LASTING_MILLIS))
                 && gap.areClocksPlausible()
                 && hasEnoughClocks(gap)
-                // A correction also applies VersionedStore.UPGRADE, which would delete all outdated
-                // versions of the history at once. So wait until none is left.
+                // The command that sets the time offset is also a VersionedStore.UPGRADE, which
+                // would delete all of the history's outdated (no longer readable) versions at once.
+                // So wait until ordinary commands, which delete a few each, have left none.
                 && store.outdated() == 0
                 && memberWithoutOffsets().isEmpty();
     }
@@ -163,8 +164,9 @@ public final class TimeCorrection implements NodeService, StatusPart {
 
     /**
      * Whether the timestamp of the last applied command is so old that the leader should refresh it
-     * with a time tick. Otherwise a node that restarts after a long idle period could mistake the
-     * elapsed time for a forward step of the clocks, and keys would expire late.
+     * with a time tick. Otherwise a node that restarts after a long idle period would find the
+     * clocks far ahead of that timestamp. It could conclude that they were stepped forward, and
+     * return to an earlier, smaller time offset, so that keys would expire late.
      */
     private boolean isStoredTimeStale() {
         TimeOffset offset = store.timeOffset();

@@ -17,8 +17,8 @@ public final class ClientProtocols {
     private ClientProtocols() {}
 
     /**
-     * All other protocols on the class path. A node serves those for which its config has an
-     * address.
+     * All protocols on the class path except {@link #MAIN}. A node serves those for which its
+     * config has an address.
      */
     public static List<KvFrontEndProvider> further() {
         return KvFrontEndProvider.all().all().stream()
@@ -26,7 +26,7 @@ public final class ClientProtocols {
                 .toList();
     }
 
-    /** The key of the address at which a node listens. */
+    /** The config key for the address at which a node listens for clients of {@code protocol}. */
     public static String listenKey(String protocol) {
         return protocol.equals(MAIN) ? ConfigSchema.LISTEN : "server." + protocol + "_listen";
     }

@@ -31,7 +31,10 @@ final class LegacyPaths {
     private static final String NODE = "{node}";
     private static final String SET_DATA_DIR = "--set " + ConfigSchema.DATA_DIR + "=";
 
-    /** The comment in which {@code init} named the config's own path. */
+    /**
+     * Matches the comment in which the first release's {@code init} command wrote the config file's
+     * path into that file.
+     */
     private static final Pattern OWN_PATH =
             Pattern.compile(
                     "(?m)^# .*quorate (?:serve --config|config check) (/.*)/quorate\\.toml"

@@ -32,9 +32,9 @@ final class MemberTables {
     /**
      * Creates a reader.
      *
-     * @param schema has the keys of members
+     * @param schema defines the keys that a member may have
      * @param mistakes the list that gets the mistakes
-     * @param addressProblem returns the mistake in an address between nodes, if there is one
+     * @param addressProblem returns the mistake in a member's transport address, if there is one
      */
     MemberTables(
             ConfigSchema schema,
@@ -182,9 +182,10 @@ final class MemberTables {
     }
 
     /**
-     * Checks all members together, unless one of them could not be read.
+     * Checks the number of voters, unless one of the members could not be read.
      *
-     * @param hasData whether a node of this config has files, so that the cluster exists
+     * @param hasData whether a node of this config has files, which means that the cluster already
+     *     exists
      */
     void checkVoters(String modeOrigin, BooleanSupplier hasData, List<String> warnings) {
         if (!complete) {

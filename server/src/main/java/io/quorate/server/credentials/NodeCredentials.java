@@ -55,8 +55,9 @@ public final class NodeCredentials implements NodeService {
     }
 
     /**
-     * Reads the token again, and refuses it if the users file knows the previous token but not this
-     * one. That is the only way to detect a half-written token, since its format is valid.
+     * Reads the token file again, and refuses the new token if the users file knows the previous
+     * token but not the new one. That is the only way to detect a half-written file, since a
+     * truncated token still has a valid format.
      */
     private KvToken nextToken(Path file, KvToken previous) {
         KvToken next = KvToken.read(file);
@@ -111,7 +112,9 @@ public final class NodeCredentials implements NodeService {
         return config.clients().tls().map(files -> files.from(tls.orElseThrow()));
     }
 
-    /** How this node identifies itself to other nodes now, as their client. */
+    /**
+     * The current TLS files and token with which this node calls the client ports of other nodes.
+     */
     public KvSecurity asClient() {
         return new KvSecurity(
                 tls(), token.map(Reloadable::get), config.clients().plainTokens(), false);

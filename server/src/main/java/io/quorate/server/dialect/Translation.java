@@ -50,7 +50,10 @@ public final class Translation {
         return "%s has no effect, since %s sets %s too".formatted(ignored, counts, setting);
     }
 
-    /** Adds a member: its keys are those of a table of {@code cluster.members}. */
+    /**
+     * Adds a member, given as a map with the same keys as a {@code cluster.members} table of the
+     * config.
+     */
     void member(Map<String, Given> member) {
         Given id = member.get("id");
         if (id != null) {
@@ -64,8 +67,8 @@ public final class Translation {
     }
 
     /**
-     * Makes the file's client addresses serve {@code protocol}. Nodes still call each other over
-     * the default client protocol, which therefore gets separate ports.
+     * Makes the client addresses in the config file serve {@code protocol}. Nodes still call each
+     * other over the default client protocol, which therefore gets separate ports.
      */
     void serveOver(String protocol) {
         if (protocol.equals(KvProtocol.DEFAULT)) {
@@ -128,8 +131,8 @@ public final class Translation {
     }
 
     /**
-     * Allows unencrypted access from other machines if the file has a non-loopback address, as the
-     * original program did.
+     * Allows unencrypted access from other machines if the config has a non-loopback address,
+     * because the program for which the config was written allows that too.
      */
     void openIfNeeded() {
         Optional<Given> open =
@@ -157,8 +160,8 @@ public final class Translation {
     }
 
     /**
-     * Moves the translated settings from {@code transport.grpc} to the transport that the file
-     * names.
+     * Moves the translated settings from {@code transport.grpc} to the section of the transport
+     * that the config selects with {@code consensus.transport}.
      */
     void useTransport() {
         Given named = values.getOrDefault(TRANSPORT, rest.get(TRANSPORT));
@@ -191,7 +194,7 @@ public final class Translation {
         return values;
     }
 
-    /** The members, each by the keys of a table of {@code cluster.members}. */
+    /** The members, each as a map with the same keys as a {@code cluster.members} table. */
     public List<Map<String, Given>> members() {
         return members;
     }
@@ -205,12 +208,15 @@ public final class Translation {
         return problems;
     }
 
-    /** The numbers of the members in the file. */
+    /** How the config file numbers its members, which may differ from their node IDs. */
     public Numbers numbers() {
         return numbers;
     }
 
-    /** The keys that the dialect does not have; they may be settings of Quorate. */
+    /**
+     * The entries of the file that the other program's config format does not define; they may be
+     * settings of Quorate.
+     */
     public Map<String, Given> rest() {
         return rest;
     }

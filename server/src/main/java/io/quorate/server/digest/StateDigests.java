@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * interval. The apply thread takes a view of the state, and a worker hashes it.
  *
  * <p>Hashing may use at most 2 % of the time. If it needs more, only every second, fourth, eighth
- * ... multiple is used. Slow and fast replicas still have positions in common, since every position
- * of a coarser step is also one of each finer step.
+ * ... multiple is used. Slow and fast replicas still have positions in common, since a position
+ * that is used at a wider spacing is also used at every narrower one.
  */
 final class StateDigests {
 
@@ -48,7 +48,10 @@ final class StateDigests {
     private final LongSupplier nanoTime;
     private final TreeMap<Long, Bytes> kept = new TreeMap<>();
 
-    /** The number of intervals between two digests: a power of two. */
+    /**
+     * A digest is taken at each position that is a multiple of {@code interval * step}. Always a
+     * power of two.
+     */
     private long step = 1;
 
     private long startNanos;
@@ -77,7 +80,8 @@ final class StateDigests {
     }
 
     /**
-     * Starts a digest if one is due. The apply thread calls it at each multiple of the interval.
+     * Starts to compute a digest if one is due. The apply thread calls this method at each position
+     * that is a multiple of {@link #interval}.
      */
     void reached(long position) {
         if (position % (interval * step) != 0) {

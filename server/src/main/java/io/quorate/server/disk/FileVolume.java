@@ -27,8 +27,8 @@ final class FileVolume implements Volume {
     private final Path file;
 
     /**
-     * For each folder, whether it is on the same disk as the reserve file. Cached, since a folder
-     * in use does not move.
+     * For each folder, whether it is on the same disk as {@link #file}, which reserves space.
+     * Cached, since a folder in use does not move.
      */
     private final Map<Path, Boolean> besideFile = new HashMap<>();
 

@@ -40,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the components of the key-value group whose implementation the config chooses, or whose
- * classes belong to other modules.
+ * Creates those components of the key-value group that need a factory method: the config chooses
+ * their implementation, or their classes belong to other modules.
  */
 @Factory
 final class GroupFactory {

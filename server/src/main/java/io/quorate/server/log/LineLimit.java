@@ -96,12 +96,12 @@ final class LineLimit {
                 .anyMatch(window -> window.leftOut > 0);
     }
 
-    /** Returns and forgets the dropped lines of the windows that have ended. */
+    /** Returns and resets the counts of dropped lines for the time windows that have ended. */
     List<LeftOut> leftOut(long now) {
         return drain(window -> window.isOver(now));
     }
 
-    /** Returns and forgets the dropped lines of all windows. */
+    /** Returns and resets the counts of dropped lines for all time windows, ended or not. */
     List<LeftOut> allLeftOut() {
         return drain(window -> true);
     }

@@ -50,7 +50,8 @@ final class Shutdown {
     }
 
     /**
-     * Stops serving clients when a part fails. Call it once the node has started.
+     * Arranges for the node to stop serving clients when one of its components fails. Call it once
+     * the node has started.
      *
      * @return completes when the node has stopped serving
      */
@@ -64,7 +65,10 @@ final class Shutdown {
         watches.close();
     }
 
-    /** Leaves the group, and marks the data so that the node does not start with it again. */
+    /**
+     * Stops this replica because its state has diverged, and marks its data so that the node
+     * refuses to start on that data again.
+     */
     private void leaveAfter(ConsensusError.Diverged divergence) {
         LOG.error("node {}: {}", config.self(), new NodeStop(divergence).message());
         stopServing();

@@ -19,14 +19,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * The cluster as this node sees it. It requests each member's status at its client port, only while
- * there are viewers, and at most once a second for all of them together.
+ * The cluster as this node sees it, for its HTTP pages. It requests each member's status at that
+ * member's client port, only while someone views those pages, and at most once a second however
+ * many viewers there are.
  */
 @Singleton
 final class ClusterWatch implements NodeService {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The members' answers are dropped after this time without a viewer. */
+    /**
+     * The members' cached statuses are dropped once nobody has viewed the cluster for this long.
+     */
     private static final long IDLE_MILLIS_MAX = 30_000;
 
     private final NodeView self;
@@ -87,7 +90,10 @@ final class ClusterWatch implements NodeService {
         return tls;
     }
 
-    /** The sequence number of the last sample or event that this node has received. */
+    /**
+     * The sequence number of the newest metrics sample or event that this node has collected from
+     * any member.
+     */
     long last() {
         return numbers.get();
     }

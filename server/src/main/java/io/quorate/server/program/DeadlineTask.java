@@ -11,17 +11,20 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Runs a step whenever a deadline in the replicated state is due, according to the group's time
- * (see {@link Clocks}).
+ * Runs a given step, which proposes a command, whenever a deadline in the replicated state is due
+ * according to the group's time (see {@link Clocks}).
  */
 final class DeadlineTask {
 
-    /** The pause between two steps, so that deadlines that are close together share one step. */
+    /**
+     * The pause between two runs of {@link #step}, so that one proposed command handles deadlines
+     * that are close together.
+     */
     private static final long PAUSE_MILLIS = 5;
 
     /**
-     * The delay before a step that has done nothing is retried, for example because this node is
-     * not the leader.
+     * The delay before {@link #step} is retried after it has proposed no command, for example
+     * because this node is not the leader.
      */
     private static final long RETRY_MILLIS = 25;
 
@@ -70,7 +73,8 @@ final class DeadlineTask {
     }
 
     private CompletionStage<Long> runIfDue() {
-        // Reset first, so that a deadline that is stored during the next line wakes the task.
+        // Reset awaited before reading the next deadline: the listener in start() then wakes this
+        // task for any deadline that is stored during the read.
         awaited = Keyspace.NEVER;
         long next = nextDeadline.getAsLong();
         awaited = next;
@@ -87,8 +91,8 @@ final class DeadlineTask {
     }
 
     /**
-     * The pause before the next step. One step does a bounded amount of work, so there is no pause
-     * if more is due.
+     * The pause before {@link #step} runs again. One run handles a bounded number of deadlines, so
+     * there is no pause if more are already due.
      */
     private long pauseAfterStep() {
         return nextDeadline.getAsLong() <= store.timeMillis() ? 0 : PAUSE_MILLIS;

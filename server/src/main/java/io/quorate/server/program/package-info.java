@@ -1,4 +1,7 @@
-/** Which members can run which programs, the expiry of keys, and the upgrade of the state. */
+/**
+ * Tracks which members can run which programs, and proposes the commands that expire keys, wake
+ * programs, and upgrade the format of the state.
+ */
 @NullMarked
 package io.quorate.server.program;
 

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 final class Transition<V> {
 
     /**
-     * The results of the event, in the form in which the rules check them.
+     * The results of the event, in the form in which the search checks them against the invariants.
      *
      * @param views copies of the node's successive states up to the end of the event, oldest first
-     * @param decisions its decisions
-     * @param ledEpoch the epoch it leads, 0 if it does not
+     * @param decisions the node's decisions
+     * @param ledEpoch the epoch that the node leads, 0 if it does not lead
      */
     record Seen<V>(List<V> views, List<LiveNode.Decision> decisions, long ledEpoch) {}
 
@@ -23,17 +23,20 @@ final class Transition<V> {
     /** The IDs of the messages that the node sent, sorted. */
     final int[] sent;
 
-    /** Whether the node wrote anything. */
+    /** Whether the node wrote any log record, synced or not. */
     final boolean wrote;
 
     final Seen<V> seen;
 
-    /** The rule that this event broke regardless of the other nodes; null if there is none. */
+    /**
+     * The invariant violation that this event caused within the node itself, whatever the states of
+     * the other nodes; null if there is none.
+     */
     final @Nullable String broken;
 
     /**
-     * Caches the result of the rules: maps the ID of the {@link Facts} before this transition to
-     * the ID of those after it.
+     * Caches the result of checking the invariants on this transition: maps the ID of the {@link
+     * Facts} before it to the ID of the facts after it.
      */
     final Map<Integer, Integer> factsAfter = new HashMap<>();
 

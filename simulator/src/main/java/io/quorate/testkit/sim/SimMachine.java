@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine of one process. It reports every command that it applies to the oracle. */
+/**
+ * The state machine of one simulated process. It reports every command that it applies to the
+ * {@link Oracle}, which checks the invariants across all nodes.
+ */
 final class SimMachine implements StateMachine {
 
     /** The most padding bytes in a snapshot. They make its transfer take several chunks. */

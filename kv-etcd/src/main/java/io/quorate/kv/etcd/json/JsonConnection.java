@@ -122,8 +122,8 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Processes the queued input unless a call is running. During a call, the socket is still read
-     * until more input arrives, so that a disconnect is noticed.
+     * Processes the queued input unless a call is running. During a call, reading from the socket
+     * pauses only once some input is queued, so that a disconnect is noticed until then.
      */
     private void readWaiting() {
         while (exchange == null && !waiting.isEmpty()) {

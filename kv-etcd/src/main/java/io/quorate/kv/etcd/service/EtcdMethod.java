@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * A method of the API.
+ * A method of etcd's API.
  *
- * @param paths its paths at the JSON gateway, after the version
+ * @param paths its URL paths at the JSON gateway, without the version prefix
  * @param handler starts a call
  */
 public record EtcdMethod(
