@@ -23,7 +23,7 @@ public interface DurableStateMachine extends StateMachine {
 
     /**
      * Commits atomically: the decisions executed since the last commit, which may be none, the new
-     * value of {@link #lastApplied}, and the changed rows. It need not sync.
+     * value of {@link #lastApplied}, and the changed rows of the session table. It need not sync.
      *
      * @param sessionRows the new value for each key; an empty one deletes the row, if it exists
      */

@@ -88,8 +88,8 @@ public interface Effects<M> {
     void releaseLeasedRead(long id, long position, long tick, long nanos);
 
     /**
-     * Revokes all leases, including those of reads that were already released. Takes effect before
-     * any message of the same batch is sent.
+     * Revokes this leader's leases, even for reads that were already passed to {@link
+     * #releaseLeasedRead}. Takes effect before any message of the same batch is sent.
      */
     void endLeases();
 

@@ -12,7 +12,10 @@ public interface KvCursor {
     /** Goes to the smallest key at or above {@code key}, and returns whether there is one. */
     boolean seek(Bytes key);
 
-    /** Goes to the largest key below {@code key}, or to the last one; returns whether it exists. */
+    /**
+     * Goes to the largest key below {@code key}, or to the last key if {@code key} is absent, and
+     * returns whether there is such a key.
+     */
     boolean seekBelow(Optional<Bytes> key);
 
     /** Whether the cursor is on an entry. */

@@ -93,7 +93,7 @@ public final class KvErrorCode {
     /** The client timed out waiting for a response. */
     public static final String DEADLINE_EXCEEDED = "DEADLINE_EXCEEDED";
 
-    /** The node does not know the call. */
+    /** The node does not support the called method. */
     public static final String UNIMPLEMENTED = "UNIMPLEMENTED";
 
     /** The client, or the object that was called, is closed. */

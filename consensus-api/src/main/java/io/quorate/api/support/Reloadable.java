@@ -97,8 +97,8 @@ public final class Reloadable<T> implements Supplier<T> {
     }
 
     /**
-     * The content and permissions of the files. Comparing times and sizes would not suffice, since
-     * copying a file can preserve both.
+     * The content and permissions of the files, which are compared to detect a change. Comparing
+     * modification times and sizes would not suffice, since copying a file can preserve both.
      */
     private List<Object> state() {
         List<Object> state = new ArrayList<>();

@@ -29,8 +29,8 @@ final class KnownLeader {
     }
 
     /**
-     * Whether {@code leadership} is what {@link #own} holds. Pass null to test that this node does
-     * not lead.
+     * Whether {@code leadership} is this node's current leader state. Pass null to test that this
+     * node does not lead.
      */
     boolean isOwn(@Nullable Leadership leadership) {
         return own == leadership;
@@ -49,7 +49,10 @@ final class KnownLeader {
         return own != null || (id.isPresent() && silence() < node.config().electionTicks());
     }
 
-    /** Whether {@code other} leads with the ballot that this node has promised. */
+    /**
+     * Whether {@code other} is the known leader, and {@code ballot} is the ballot that this node
+     * has promised.
+     */
     boolean is(NodeId other, long ballot) {
         return ballot == node.acceptor().promised() && id.equals(Optional.of(other));
     }

@@ -49,8 +49,8 @@ public final class PaxosLogFormat implements LogFormat {
                             + position);
         }
         List<Bytes> records = valuesAfter(position, outlines);
-        // A dropped record may have held the highest promised ballot, so append a checkpoint record
-        // that preserves it.
+        // A record that valuesAfter omitted may have held the highest promised ballot, so append a
+        // checkpoint record that preserves that ballot.
         if (records.size() < outlines.size()) {
             records.add(
                     Records.checkpoint(

@@ -24,6 +24,8 @@ public sealed interface PaxosMessage {
     }
 
     /**
+     * The reply to a {@link Probe}: whether the sender would promise that ballot.
+     *
      * @param ballot the ballot of the probe
      * @param promised the ballot that the sender has promised
      * @param decided the sender's decided position

@@ -21,7 +21,10 @@ final class Peers {
          */
         private long seq;
 
-        /** Like {@link #seq}, but counts only acknowledgements that contain a lease promise. */
+        /**
+         * The sequence number of the newest message whose acknowledgement by the peer contained a
+         * lease promise: a promise to support no other candidate for some time.
+         */
         private long boundSeq;
 
         private long lastContact;
@@ -61,7 +64,8 @@ final class Peers {
     /**
      * Records a peer's reply, which may arrive late.
      *
-     * @param isBound whether it contains a lease promise that is long enough
+     * @param isBound whether the peer promises in it to support no other candidate for long enough
+     *     to cover this leader's lease
      */
     void onAccepted(NodeId from, Accepted reply, boolean isBound, long now) {
         Progress progress = peers.get(from);
@@ -110,7 +114,7 @@ final class Peers {
 
     /**
      * The bit mask of this node and of the voters that have acknowledged message {@code seq} or a
-     * later one with a lease promise.
+     * later one, and thereby promised to support no other candidate during the lease.
      */
     long bound(Configuration configuration, long seq) {
         return mask(configuration, true, peer -> peer.boundSeq >= seq);
@@ -153,7 +157,7 @@ final class Peers {
         return first;
     }
 
-    /** The peers that do not know all decided slots up to {@code position}. */
+    /** The peers whose decided position, as far as it is known here, is below {@code position}. */
     List<NodeId> lacking(long position) {
         List<NodeId> lacking = new ArrayList<>();
         peers.forEach(
@@ -187,9 +191,9 @@ final class Peers {
     }
 
     /**
-     * Whether the voters that {@code wanted} adds respond and know all slots up to {@code position}
-     * to be decided, and the responding voters of {@code wanted} form both a prepare quorum and an
-     * accept quorum.
+     * Whether the group can safely change from {@code current} to {@code wanted}: each added voter
+     * responds, and knows all slots up to {@code position} to be decided; and the responding voters
+     * of {@code wanted} form both a prepare quorum and an accept quorum.
      */
     boolean areReady(
             Configuration current, Configuration wanted, long position, long now, long ticks) {

@@ -79,7 +79,10 @@ final class Decisions {
         }
     }
 
-    /** Hands over entries that were loaded from disk because they had left the cache. */
+    /**
+     * Passes committed entries to the state machine that had to be loaded from disk, because they
+     * had left the cache.
+     */
     void onLoaded(List<Entry> entries, long commitIndex, Effects<RaftMessage> effects) {
         long limit = Math.min(commitIndex, log.durableIndex());
         for (Entry entry : entries) {

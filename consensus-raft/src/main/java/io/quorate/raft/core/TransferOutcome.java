@@ -7,8 +7,8 @@ import io.quorate.runtime.core.TakeoverPause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes the request for a {@link LeadershipTransfer} after this node has stopped leading: the
- * next leader shows whether the transfer succeeded.
+ * Completes the request for a {@link LeadershipTransfer} after this node has stopped leading. The
+ * transfer has succeeded if the next leader is its target.
  */
 final class TransferOutcome {
 

@@ -1,6 +1,6 @@
 /**
  * Building blocks for cores of leader-based protocols: heartbeats, elections, leases, priorities
- * and the kept log, as plain arithmetic on ticks. The package uses no clock, thread or I/O. Each
+ * and log retention, as plain arithmetic on ticks. The package uses no clock, thread or I/O. Each
  * protocol defines its own quorums.
  */
 @NullMarked

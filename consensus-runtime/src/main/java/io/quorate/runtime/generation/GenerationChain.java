@@ -51,7 +51,10 @@ record GenerationChain(Generation current, List<Generation> earlier) {
         return earlier.isEmpty() ? current : earlier.get(0);
     }
 
-    /** Finds the stored entry for a generation that a replay of the log has reached again. */
+    /**
+     * Finds this chain's entry for {@code replayed}: a generation that is already in the chain, and
+     * whose start a replay of the log has reached a second time.
+     */
     Generation storedVersionOf(Generation replayed) {
         return all().stream()
                 .filter(replayed::isSameAs)
@@ -62,7 +65,10 @@ record GenerationChain(Generation current, List<Generation> earlier) {
                                         replayed + " differs from the generation in " + this));
     }
 
-    /** Checks that a replay from the oldest generation reaches the current one. */
+    /**
+     * Checks that the chain has no gap, so that replaying the logs from the oldest generation on
+     * reaches the current one.
+     */
     void checkInvariants() {
         check(
                 oldest().number() + earlier.size() == current.number(),

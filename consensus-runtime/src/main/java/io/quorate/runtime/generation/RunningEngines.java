@@ -127,7 +127,10 @@ final class RunningEngines {
                 });
     }
 
-    /** Checks the engines against the stored chain. Not valid in the middle of a switch. */
+    /**
+     * Checks that the generations of the running engines are in the stored {@code chain}. Must not
+     * be called while switching from one engine to the next.
+     */
     void checkInvariants(GenerationChain chain) {
         Generation serving = active().generation();
         check(chain.has(serving.number()), "%s serves, but is not in %s", serving, chain);

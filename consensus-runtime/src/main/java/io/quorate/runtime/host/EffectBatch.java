@@ -27,7 +27,7 @@ final class EffectBatch<M> implements Effects<M> {
      */
     record Outgoing<M>(NodeId to, M message, long afterLsn) {}
 
-    /** Records to read. */
+    /** A request to read the log records from {@code fromLsn} to {@code toLsn}. */
     record Load(long fromLsn, long toLsn, long bytesMax) {}
 
     /** A snapshot to send. */
@@ -100,8 +100,8 @@ final class EffectBatch<M> implements Effects<M> {
 
     @Override
     public void assign(long id, long position, long epoch) {
-        // The position may already be decided: a deposed leader may learn of its successor late,
-        // and keep assigning positions meanwhile.
+        // There is no check that the position is still undecided: a deposed leader may learn of its
+        // successor late, and meanwhile assign positions that are already decided.
         requestEffects.add(new RequestEffect.Assigned(id, position, epoch));
     }
 

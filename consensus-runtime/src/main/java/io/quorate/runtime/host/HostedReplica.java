@@ -9,9 +9,9 @@ import java.util.concurrent.CompletionStage;
 public interface HostedReplica {
 
     /**
-     * The state in which a replica has stopped its ticks.
+     * Describes a sleeping replica: one that has stopped its ticks.
      *
-     * @param leader the leader at that time, which may be this node
+     * @param leader the leader when it fell asleep, which may be this node
      * @param unconfirmed on the leader, the members that have not confirmed that they sleep too,
      *     and so may be behind
      */

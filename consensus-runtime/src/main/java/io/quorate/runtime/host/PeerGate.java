@@ -7,7 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides to which peers a replica may send. {@link BootHandshake} documents the methods.
+ * Decides to which peers a replica may send. {@link BootHandshake}, which documents the methods,
+ * allows a peer only once that peer has recorded this node's present boot.
  *
  * <p>{@link #OPEN} allows all peers, and is used where a {@link NodeHandshake} already makes this
  * check for all groups of the node.

@@ -131,8 +131,8 @@ final class SnapshotTaker {
 
     /**
      * Acquires one of the permits that limit the node's concurrent snapshots, and captures the
-     * state. This runs on the apply lane, so that no permit is held while a slow state machine
-     * works through its backlog.
+     * state. This task queues on the apply lane behind the commands that wait to be applied, so a
+     * slow state machine works through them before the permit is taken.
      */
     private void prepareWithPermit() {
         Runnable granted =

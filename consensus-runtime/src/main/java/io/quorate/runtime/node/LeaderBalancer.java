@@ -21,9 +21,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Transfers leaderships to peers that lead fewer groups. In each round, a node transfers only a
- * part of the difference in leaderships, since other nodes may be transferring to the same peer.
- * Used on the node's loop lane.
+ * Transfers leaderships to peers that lead fewer groups. In each round, a node gives a peer only a
+ * fraction of the difference between the numbers of groups that the two lead, since other nodes may
+ * be transferring to the same peer. Used on the node's loop lane.
  */
 final class LeaderBalancer {
 
@@ -83,12 +83,18 @@ final class LeaderBalancer {
         this.roundNanos = node.control().nanoTime();
     }
 
-    /** See {@link NodeMessage.Heartbeat#leading}. */
+    /**
+     * How many groups this node leads, as reported in {@link NodeMessage.Heartbeat#leading}; -1 if
+     * balancing is off, or if too many groups lag on this node.
+     */
     int leading() {
         return isOn.getAsBoolean() && lagging.size() <= LAGGING_MAX ? led.cardinality() : -1;
     }
 
-    /** See {@link NodeMessage.Heartbeat#lagging}. */
+    /**
+     * The groups whose state machine on this node is too far behind to lead, as reported in {@link
+     * NodeMessage.Heartbeat#lagging}.
+     */
     List<Integer> lagging() {
         return lagging.stream().limit(LAGGING_MAX).toList();
     }

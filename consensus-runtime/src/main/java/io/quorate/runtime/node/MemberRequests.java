@@ -66,7 +66,7 @@ final class MemberRequests {
         }
     }
 
-    /** May be called on any thread. */
+    /** Sends a message to a node, which may be this one. May be called on any thread. */
     private void deliver(NodeId to, NodeMessage message) {
         if (to.equals(node.self())) {
             node.control().loop(() -> receive(to, message));

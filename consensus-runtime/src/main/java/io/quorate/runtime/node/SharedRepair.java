@@ -61,7 +61,8 @@ public final class SharedRepair {
 
     /**
      * Creates the repair of a damaged log, for a node that has not started. It finds the groups by
-     * replaying the catalog's {@linkplain DamagedStorage#outlines record outlines}.
+     * replaying the catalog (the log that lists the node's groups) from its {@linkplain
+     * DamagedStorage#outlines outlines}, which exist even for damaged records.
      *
      * @param transport a transport that only the repair uses
      */

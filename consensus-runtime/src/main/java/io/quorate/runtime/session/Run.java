@@ -11,7 +11,10 @@ import java.util.List;
  */
 record Run(long session, long first, List<Bytes> bodies) {
 
-    /** The most commands in a run. The results of a run arrive together, so runs stay short. */
+    /**
+     * The maximum number of commands in one {@code Run}. It is small because their results are
+     * returned together, so the first command waits for the last.
+     */
     static final int LENGTH_MAX = 128;
 
     static Run of(long session, long sequence, Bytes body) {

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sends and receives the messages of the reserved group {@link ReservedGroups#SUBMIT}. The items
- * that one {@link Burst} sends to a peer travel in one envelope. Thread-safe.
+ * Sends and receives the commands that are forwarded to the leader, their outcomes, and clock
+ * readings, under the reserved group number {@link ReservedGroups#SUBMIT}. The items that a thread
+ * sends to a peer during one {@link Burst} travel in one envelope. Thread-safe.
  */
 final class SubmitLink {
 
@@ -156,7 +157,9 @@ final class SubmitLink {
         return bytes;
     }
 
-    /** The size of the item with this body; 0 if it is not sent. */
+    /**
+     * The bytes that an item with this body takes in an envelope; 0 if it is too large to be sent.
+     */
     private int bytesOf(Bytes body) {
         return fits(body) ? ITEM_HEADER_BYTES + body.size() : 0;
     }

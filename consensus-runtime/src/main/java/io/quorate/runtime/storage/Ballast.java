@@ -56,7 +56,10 @@ final class Ballast {
         }
     }
 
-    /** Runs a write, and retries it with more of the ballast's space while the disk is full. */
+    /**
+     * Runs a write. Each time it fails because the disk is full, shrinks the ballast file to free
+     * some space and retries, until the file is empty.
+     */
     void write(Write write) throws IOException {
         while (true) {
             try {

@@ -11,9 +11,9 @@ import java.util.UUID;
 final class Segment implements AutoCloseable {
 
     /**
-     * The size of the writes that fill a segment with zeros. It is small because Linux caches a
-     * file in units as large as the writes that filled it, and each later write and sync walks all
-     * blocks of its unit.
+     * The size of the writes that fill a segment with zeros. It is small because Linux's page cache
+     * holds a file in units (folios) as large as the writes that filled it, and each later write or
+     * sync has to walk all blocks of the folio that it touches.
      */
     private static final int ZEROS = 32 << 10;
 

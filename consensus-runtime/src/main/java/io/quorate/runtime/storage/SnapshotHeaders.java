@@ -55,7 +55,8 @@ final class SnapshotHeaders {
 
     /**
      * Throws if writing or syncing the copy of a header has failed, unless the cause was a full
-     * disk or a {@link FileSystemException}. A failure that is thrown here is never retried.
+     * disk or a {@link FileSystemException}. Once this throws, it always does, and {@link #keep}
+     * writes no more copies.
      */
     void throwIfFailed() throws IOException {
         IOException known = failure;
@@ -65,8 +66,9 @@ final class SnapshotHeaders {
     }
 
     /**
-     * Replaces each snapshot that is missing or has a damaged header with a header-only file, which
-     * then counts as a damaged snapshot.
+     * Uses the stored copies of headers to replace each snapshot that is missing, or whose header
+     * is damaged, with a file that holds only the header. That file then counts as a damaged
+     * snapshot.
      */
     void restore() throws IOException {
         List<String> names = disk.list();

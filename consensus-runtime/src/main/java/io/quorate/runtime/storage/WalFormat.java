@@ -122,7 +122,10 @@ final class WalFormat {
         return sector;
     }
 
-    /** The size that a segment header states, or 0 if it is not the header of this segment. */
+    /**
+     * The segment size that the header in {@code sector} states; 0 unless it is an intact header of
+     * the segment with this {@code incarnation} and {@code number}.
+     */
     static long segmentSize(ByteBuffer sector, UUID incarnation, long number) {
         long size = sector.getLong(SEGMENT_SIZE_AT);
         return sector.equals(segmentHeader(incarnation, number, size)) ? size : 0;

@@ -53,8 +53,8 @@ final class MergedRange {
 
     /**
      * The query for the next page. Its limit is the sum of the user's offset, the user's limit and
-     * the number of uncommitted writes, each of which may hide an entry. One extra entry shows
-     * whether the range has more.
+     * the number of the transaction's uncommitted writes, each of which may delete an entry that
+     * the server returns. One extra entry shows whether the range has more.
      */
     private RangeQuery pageOf(Bytes begin, Optional<Bytes> end) {
         long most = (long) query.offset() + query.limit() + written.size() + 1;

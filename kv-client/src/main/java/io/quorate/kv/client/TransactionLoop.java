@@ -6,7 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Runs a transaction's body again after each conflict, until it commits or reaches its limit. */
+/**
+ * Runs a transaction's body again after each conflict, until the transaction commits or its {@code
+ * RetryLimit} is reached.
+ */
 final class TransactionLoop {
 
     private final KvClient client;

@@ -21,8 +21,8 @@ final class SentTracer extends ClientStreamTracer.Factory {
     public ClientStreamTracer newClientStreamTracer(
             ClientStreamTracer.StreamInfo info, Metadata headers) {
         if (info.isTransparentRetry()) {
-            // gRPC retries transparently only if it knows that the node did not process the
-            // previous attempt.
+            // The request counts as unsent again: gRPC retries transparently only if it knows that
+            // the node did not process the previous attempt.
             sent = false;
         }
         return new ClientStreamTracer() {

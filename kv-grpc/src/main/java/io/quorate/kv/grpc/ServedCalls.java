@@ -61,8 +61,8 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     private final BufferLimit.Share memory;
 
     /**
-     * Resumes this stream. It is always the same object, so that {@link CallLimit} does not queue
-     * the stream twice.
+     * The callback with which {@link CallLimit} resumes this stream. It is always the same object,
+     * so that it is recognized if it is already queued.
      */
     private final Runnable resume = this::drain;
 
@@ -234,8 +234,8 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             return StreamedAnswer.failure(id, KvFailure.of(why).detail());
         }
         int size = reply.getSerializedSize();
-        // Large replies are fetched again by a unary call, except for writes: a write has already
-        // taken effect, and must not be repeated.
+        // Instead of a large reply, tell the client to repeat the request as a unary call. Writes
+        // are exempt: a write has already taken effect, and must not be repeated.
         if (size > REPLY_BYTES_MAX && !(reply instanceof WriteReply)) {
             return StreamedAnswer.alone(id);
         }

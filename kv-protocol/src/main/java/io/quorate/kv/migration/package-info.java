@@ -1,4 +1,4 @@
-/** The contract of commands that copy the data of another system into a cluster. */
+/** The interfaces for migration tools, which copy the data of another system into a cluster. */
 @NullMarked
 package io.quorate.kv.migration;
 

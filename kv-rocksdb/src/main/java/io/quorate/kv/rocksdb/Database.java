@@ -118,8 +118,8 @@ final class Database {
     }
 
     /**
-     * What queries read. Valid only while the caller holds the lock for queries or the lock for
-     * writes.
+     * The data that queries read: RocksDB together with the backlog. Valid only while the caller
+     * holds the lock for queries or the lock for writes.
      */
     Contents contents() {
         return new Contents(db, backlog);
@@ -154,13 +154,19 @@ final class Database {
         return position;
     }
 
-    /** Creates a family in RocksDB. It is not part of the store until the catalog names it. */
+    /**
+     * Creates a column family in RocksDB. It is not part of the store until the {@link Catalog}
+     * lists it.
+     */
     Family newFamily(String name) throws IOException {
         reserveFamilies(1);
         return spares.take(name);
     }
 
-    /** Makes sure that this many families can be added without another call of RocksDB. */
+    /**
+     * Creates spare column families in advance, so that {@code count} families can be added to the
+     * store without another call to RocksDB.
+     */
     void reserveFamilies(int count) throws IOException {
         if (spares.size() < count) {
             requireWritable();
@@ -300,8 +306,8 @@ final class Database {
     }
 
     /**
-     * Records that the writes up to a position are durable. No column family may be dropped during
-     * this call.
+     * Records that the writes up to position {@code covered} are durable. The caller must ensure
+     * that no other thread drops a column family during this call.
      */
     void flushed(long covered) {
         durablePosition = Math.max(durablePosition, covered);

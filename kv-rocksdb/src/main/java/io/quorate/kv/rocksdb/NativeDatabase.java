@@ -44,7 +44,8 @@ final class NativeDatabase {
     private static final long DESCRIPTOR_NANOS = 20_000_000;
 
     /**
-     * The free space required to create families. It exceeds the size of RocksDB's options files.
+     * The free disk space required to create column families. It exceeds the size of the options
+     * file that RocksDB writes each time it creates some.
      */
     private static final long FAMILY_SPACE_BYTES = 8L << 20;
 
@@ -130,8 +131,8 @@ final class NativeDatabase {
             }
             options.close();
             if (String.valueOf(e.getMessage()).contains("Column families not opened")) {
-                // RocksDB could read the manifest, so our earlier listing of the families must have
-                // failed. RocksDB does not report a failed listing as an error.
+                // RocksDB found column families that listing them had not returned. So the listing
+                // must have failed, which RocksDB does not report as an error.
                 throw new IOException(
                         "the families of " + directory + " cannot be listed; try again", e);
             }
@@ -259,8 +260,8 @@ final class NativeDatabase {
     }
 
     /**
-     * Makes all earlier writes durable. RocksDB flushes only the given families as one atomic step,
-     * so {@code all} must hold every family in use, including {@link #system}.
+     * Makes all earlier writes durable. RocksDB's atomic flush covers only the column families that
+     * it is given, so {@code all} must hold every family in use, including {@link #system}.
      */
     void flush(List<ColumnFamilyHandle> all) throws IOException {
         try {

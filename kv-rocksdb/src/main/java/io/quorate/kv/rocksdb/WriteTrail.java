@@ -37,8 +37,8 @@ final class WriteTrail implements AutoCloseable {
     private @Nullable RandomAccessFile file;
 
     /**
-     * The key {@code trail/POSITION} of the last write; null if an older version wrote the
-     * database.
+     * The key {@code trail/POSITION} that marks the last write; null if the database was written by
+     * an older release, which wrote no such keys.
      */
     private @Nullable Bytes last;
 
@@ -100,7 +100,10 @@ final class WriteTrail implements AutoCloseable {
         return keys;
     }
 
-    /** Adds the key {@code trail/POSITION} to the batch of a new database's first write. */
+    /**
+     * Adds the key {@code trail/POSITION}, which marks the latest write, to the batch of a new
+     * database's first write.
+     */
     static void begin(Batch batch, long position) {
         batch.put(NativeDatabase.SYSTEM, key(position), Bytes.EMPTY);
     }
@@ -110,8 +113,8 @@ final class WriteTrail implements AutoCloseable {
     }
 
     /**
-     * Adds the key {@code trail/POSITION} of a write to its batch, and deletes the corresponding
-     * key of the previous write.
+     * Adds the key {@code trail/POSITION}, which marks the latest write, to a write's batch, and
+     * deletes the key that marked the previous write.
      */
     void extend(Batch batch, long position) {
         if (last != null) {

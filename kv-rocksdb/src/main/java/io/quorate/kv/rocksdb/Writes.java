@@ -20,7 +20,10 @@ final class Writes {
     /** The error with which RocksDB has refused the last write; null if it accepted that write. */
     private volatile @Nullable StoreFullException pause;
 
-    /** RocksDB's count of failed flushes and compactions when it last accepted a trial write. */
+    /**
+     * RocksDB's count of failed flushes and compactions when {@link #resume} last found that it
+     * accepts writes. A higher count means that it may have stopped accepting them.
+     */
     private volatile long checkedErrors;
 
     Writes(Databases databases, StoreLocks locks, RocksTuning tuning) {

@@ -10,7 +10,7 @@ import java.util.Random;
  */
 public interface ProgramContext {
 
-    /** The largest reply. */
+    /** The maximum size of a program's reply. */
     int REPLY_BYTES_MAX = 8 << 20;
 
     /**
@@ -19,7 +19,10 @@ public interface ProgramContext {
      */
     int CHANGED_BYTES_MAX = 64 << 20;
 
-    /** The version of this call. In a query: a version up to which all changes are visible. */
+    /**
+     * The version of this call: the position of its command. In a read-only query: a version up to
+     * which the query sees all changes.
+     */
     long version();
 
     /**
@@ -44,8 +47,8 @@ public interface ProgramContext {
     Random random();
 
     /**
-     * The limits of the node that accepted the call. They are enforced in column families, but not
-     * in tables.
+     * The size limits of the node that accepted the call. They are enforced in the clients' column
+     * families, but not in the program's own tables.
      */
     KvLimits limits();
 
@@ -59,8 +62,8 @@ public interface ProgramContext {
     ProgramTable table(String name);
 
     /**
-     * As {@link #table}, for keys that need no deadlines and no count. The two kinds of table are
-     * separate, even if they have the same name.
+     * As {@link #table}, but returns a cheaper table whose keys cannot expire and are not counted.
+     * The two kinds of table are separate, even if they have the same name.
      */
     default PlainTable plainTable(String name) {
         throw new UnsupportedOperationException("this context has no plain tables");
@@ -95,7 +98,10 @@ public interface ProgramContext {
      */
     Keyspace columnFamily(String name);
 
-    /** Whether this run is a query. Unlike a call, a query delays no other command. */
+    /**
+     * Whether this run is a read-only query. Unlike a call, a query is not applied as a command,
+     * and so delays no command.
+     */
     default boolean isQuery() {
         return false;
     }

@@ -20,7 +20,10 @@ final class KeyOrder {
         this.segment = segment;
     }
 
-    /** As {@link Segment#sortedKeys}. */
+    /**
+     * Brings the index up to date, and returns it: for each key, in key order, the index of its
+     * first write in the segment. The caller must not change the array.
+     */
     synchronized int[] current() {
         int size = segment.size();
         List<Integer> added = new ArrayList<>();
@@ -53,7 +56,9 @@ final class KeyOrder {
         return merged;
     }
 
-    /** The number of sorted keys that are below a key. */
+    /**
+     * The number of keys in {@code sorted} that come before {@code key}, found by binary search.
+     */
     static int search(Segment segment, int[] sorted, long incarnation, Bytes key) {
         int low = 0;
         int high = sorted.length;

@@ -36,9 +36,10 @@ public record TimeOffset(long millis, List<Long> earlier) {
     }
 
     /**
-     * The offset to add to a node's clock to get the timestamp of a command. If the clocks have
-     * jumped forward far enough to undo a change of the offset, the earlier offset applies again.
-     * Otherwise the group's time would jump ahead, and keys would expire early.
+     * The offset to add to a node's clock to get the timestamp of a command. Normally this is
+     * {@code millis}. But if clocks that were stepped back have jumped forward again, it is the
+     * earlier offset that applied before the step: keeping the larger offset would make the group's
+     * time jump ahead, and keys expire early.
      *
      * @param leadMillis how far the group's time is ahead of the clocks now
      */
@@ -53,8 +54,8 @@ public record TimeOffset(long millis, List<Long> earlier) {
     }
 
     /**
-     * Returns an offset of {@code newMillis}. Its earlier offsets are taken from this object's
-     * current and earlier offsets, as far as they are smaller.
+     * Returns an offset of {@code newMillis}, whose {@code earlier} list is made of those of this
+     * object's offsets, current or earlier, that are smaller than {@code newMillis}.
      *
      * @param toleranceMillis an earlier offset within this distance of the new one is forgotten
      */
@@ -63,7 +64,8 @@ public record TimeOffset(long millis, List<Long> earlier) {
         below.add(millis);
         below.removeIf(before -> before >= newMillis - toleranceMillis);
         if (below.size() > EARLIER_MAX) {
-            // Keep the smallest offset, since it is the one that undoes all changes.
+            // Drop the second smallest offset. The smallest is kept, since it is the one to return
+            // to if all steps of the clocks are undone.
             below.remove(1);
         }
         return new TimeOffset(newMillis, below);

@@ -224,9 +224,9 @@ final class VersionHistory {
         if (defersWrites()) {
             changes.reserve(weight - kept.weight());
         }
-        // Once upgrade() has been applied, delete all expired history at once. The old value of a
-        // deferred write is derived from the stored value, and so becomes wrong when a write that
-        // leaves the history overwrites that stored value.
+        // Once upgrade() has been applied, delete all expired history at once. A deferred write
+        // does not store its old value, which is derived from the column family. When the write
+        // expires, it overwrites the value there, so its history can no longer be reconstructed.
         deleteExpired(upgraded ? Integer.MAX_VALUE : VersionedStore.DELETED_PER_COMMAND, changes);
     }
 
@@ -250,10 +250,11 @@ final class VersionHistory {
     }
 
     /**
-     * Deletes the before-images (old values) of a dropped column family, if {@link #upgrade} has
-     * been applied. A store that defers writes derives these images from the column family, and so
-     * loses them with it. Other stores must delete them to have the same contents. Images in a
-     * {@link HistoryPack} stay stored, but {@link UnpackedContents} omits them.
+     * Deletes the old values that the history keeps for a dropped column family, if {@link
+     * #upgrade} has been applied. A store that defers writes derives old values from the column
+     * family itself, and so loses them when it is dropped. Other stores must delete them, so that
+     * all stores have the same contents. Old values in a {@link HistoryPack} stay stored, but
+     * {@link UnpackedContents} omits them.
      */
     void familyDropped(long incarnation, Changes changes) {
         if (upgraded) {
@@ -274,7 +275,10 @@ final class VersionHistory {
                 });
     }
 
-    /** Ends a batch: stores the metadata, and the deferred writes that have left the history. */
+    /**
+     * Ends a batch of commands: stores the metadata, and writes the deferred writes that have left
+     * the history to their column families.
+     */
     void finish(long nowMillis, boolean hasPrograms, Changes changes) {
         Invariant.check(
                 !upgraded || expired.isEmpty(),

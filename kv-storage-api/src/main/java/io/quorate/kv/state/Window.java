@@ -40,7 +40,7 @@ final class Window {
         return new Window(List.of(), version);
     }
 
-    /** Reads the window of a stored state. */
+    /** Builds the index of recent writes from the history that is stored in {@code view}. */
     static Window load(KvView view) {
         PackedMeta meta = StateRecords.packedMeta(view);
         Window window = above(meta.common().oldest());
@@ -61,7 +61,8 @@ final class Window {
     /**
      * Appends the writes of the newest version. The caller must continue with the returned window.
      *
-     * @param images one for each key; ignored for {@link Write.Kind#UNPACKED}
+     * @param images for each written key, its new value if the writes are deferred, or else its old
+     *     value; ignored for {@link Write.Kind#UNPACKED}
      */
     Window add(long version, HistoryRecord record, Write.Kind kind, List<Bytes> images) {
         Invariant.check(
@@ -110,8 +111,9 @@ final class Window {
     }
 
     /**
-     * Returns a window without the segments that end at or below {@code version}, except the newest
-     * of them: a reader that has just opened a view of the store may still need it.
+     * Returns a window without the segments that end at or below {@code version}. The newest such
+     * segment is kept, because a reader that has just opened a view of the store may still need its
+     * writes.
      */
     Window dropThrough(long version) {
         Invariant.check(

@@ -9,7 +9,10 @@ import java.util.Optional;
  */
 final class WindowMerge implements Changes.Visitor {
 
-    /** Resolves the value of a key that occurs in the window. */
+    /**
+     * Determines which value to emit for a key that the {@link Window} has a write of, given the
+     * key's value in the store. An empty result omits the key.
+     */
     interface Resolver {
         Optional<Bytes> value(Bytes key, Optional<Bytes> stored);
     }

@@ -104,7 +104,7 @@ public final class UsersText {
         return warnings;
     }
 
-    /** The line that admits a token in a users file. */
+    /** The line of a users file that grants {@code role} to the holder of {@code token}. */
     public static String line(KvToken token, KvRole role, Optional<Instant> until) {
         String name =
                 TokenText.name(token)

@@ -59,7 +59,10 @@ public final class ConfigReference {
 
     private final StringBuilder page = new StringBuilder(HEAD);
 
-    /** Reads the declarations of everything on the class path. */
+    /**
+     * Creates the reference from the settings that the server and all providers on the class path
+     * declare.
+     */
     public ConfigReference() {
         for (Part part : Part.values()) {
             names.put(
@@ -102,8 +105,8 @@ public final class ConfigReference {
     }
 
     /**
-     * The providers of a part, the default provider first. The other providers then link to its
-     * table for the settings that they share with it.
+     * The providers of a part, with the default provider first, so that the page lists shared
+     * settings in the default provider's table and the other providers link to it.
      */
     private List<? extends Provider> defaultFirst(Part part) {
         String name = Objects.requireNonNull(schema.settings().get(part.key())).defaultValue();

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Creates the config of one node from a {@link Config} without mistakes. */
+/** Creates the config of one node from a {@link Config}, which must be valid. */
 public final class NodeConfigs {
 
     /** The value of {@code http.listen} that turns HTTP off. */
@@ -188,9 +188,9 @@ public final class NodeConfigs {
     }
 
     /**
-     * The limits of keys, values and commands. Every leader must accept the same commands, or a
-     * client's retry could fail after an election. So, unless an operator sets it, the size limit
-     * for commands is the one that earlier releases use.
+     * The limits of keys, values and commands. Every leader must accept the same commands, even in
+     * a cluster of mixed releases, or a client's retry could fail after an election. So, unless an
+     * operator sets it, the size limit for commands is the one that earlier releases use.
      */
     private static KvLimits kvLimits(Config config, Settings typed, DeploymentMode mode) {
         int key = Math.toIntExact(typed.size(ConfigSchema.KEY_BYTES));

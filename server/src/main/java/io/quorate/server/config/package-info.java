@@ -1,4 +1,7 @@
-/** The config of a node: a TOML file, the environment and {@code --set}, read strictly. */
+/**
+ * The config of a node, from a TOML file, the environment and {@code --set}. An unknown setting is
+ * an error.
+ */
 @NullMarked
 package io.quorate.server.config;
 

@@ -65,7 +65,9 @@ public final class DivergenceMark {
         return Bytes.wrap(HexFormat.of().parseHex(digits));
     }
 
-    /** Deletes the file, because the state was replaced. */
+    /**
+     * Deletes the file that records the divergence. Called once the diverged state was replaced.
+     */
     void clear() throws IOException {
         DurableFiles.delete(file);
     }

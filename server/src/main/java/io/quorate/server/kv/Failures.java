@@ -24,7 +24,8 @@ public final class Failures {
     private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
     /**
-     * Some protocols carry the error message in headers, of which a client accepts only a few KiB.
+     * The maximum length of an error message. Some protocols carry the message in headers, of which
+     * a client accepts only a few KiB.
      */
     private static final int MESSAGE_LENGTH_MAX = 400;
 

@@ -8,6 +8,6 @@ import java.lang.annotation.RetentionPolicy;
 @Retention(RetentionPolicy.RUNTIME)
 @Requires(property = Replicated.MODE, value = "REPLICATED")
 public @interface Replicated {
-    /** The container's property with the name of the node's deployment mode. */
+    /** The name of the dependency injection property that holds the node's deployment mode. */
     String MODE = "quorate.deployment-mode";
 }

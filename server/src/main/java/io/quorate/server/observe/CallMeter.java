@@ -22,11 +22,17 @@ final class CallMeter {
     /** How a call may end. */
     enum Outcome {
         OK,
-        /** A transaction had read something that has changed since, or is no longer kept. */
+        /**
+         * A transaction had read data that has changed since, or had read at a version that is too
+         * old to be kept.
+         */
         CONFLICT,
         /** The request is invalid. */
         INVALID,
-        /** The leader has answered the forwarded call, and has counted its outcome. */
+        /**
+         * This node forwarded the call and the leader answered it. The leader's own meter counts
+         * how it ended.
+         */
         FORWARDED,
         /** The caller was given the leader's address, and retries there. */
         REDIRECTED,
@@ -128,7 +134,7 @@ final class CallMeter {
         };
     }
 
-    /** The calls that ended since the last interval. Called by one thread. */
+    /** The statistics of the calls that ended since this method last ran. Called by one thread. */
     Interval interval() {
         Histogram histogram = micros.getIntervalHistogram(recycled);
         recycled = histogram;

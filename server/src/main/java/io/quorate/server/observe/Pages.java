@@ -97,7 +97,7 @@ final class Pages implements HttpFrontEnd.Responder {
         byPath.put(path, new Page(Optional.empty(), Optional.empty(), answer));
     }
 
-    /** Answers a request; may take {@value #READY_SECONDS_MAX} s. */
+    /** Answers a request; may block for up to {@value #READY_SECONDS_MAX} s. */
     @Override
     public Reply answer(Request request) {
         Page page = byPath.get(request.path());
@@ -243,7 +243,7 @@ final class Pages implements HttpFrontEnd.Responder {
 
     /** Whether a {@code Host} header names the loopback interface. */
     private static boolean isLoopback(String hostHeader) {
-        // The port is absent if it is the default one.
+        // The header has no port if the client used the default port.
         return HostPort.isLoopback(
                 HostPort.findLenient(hostHeader).map(HostPort::host).orElse(hostHeader));
     }

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchedNode {
 
-    /** How long a cached status serves all viewers. */
+    /** How long the cached status is reused before the member is polled again. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
     /**
-     * After this time without a poll, a member that was unresponsive is assumed to be back, so
-     * viewers wait for its next response again.
+     * If an unresponsive member has not been polled for this long, it is assumed to be back, so
+     * {@link #refresh} waits for its next response again.
      */
     private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 

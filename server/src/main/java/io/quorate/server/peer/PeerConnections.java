@@ -22,8 +22,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The connections of this node to the client ports of other nodes, one for each address. They serve
- * forwarded calls, the cluster page, and checks of nodes outside the peer transport. Thread-safe.
+ * The connections of this node to the client ports of other nodes, one for each address. They carry
+ * forwarded calls, the polls for the cluster's status page, and other requests to nodes that do not
+ * go over the peer transport. Thread-safe.
  */
 public final class PeerConnections implements AutoCloseable {
     /** An idle connection, such as one to a removed member, is closed after this time. */

@@ -41,7 +41,7 @@ public final class PeerExchange implements NodeService {
 
     /**
      * The poll interval while a peer is down or has just connected. It is short, because program
-     * calls wait for the peer's first report.
+     * calls wait until the peer has reported which programs it has.
      */
     private static final long SHORT_PERIOD_MILLIS = 200;
 
@@ -182,7 +182,8 @@ public final class PeerExchange implements NodeService {
         parts.forEach(part -> part.addTo(info));
         sender.send(
                 ReservedGroups.NODE_INFO, peer, PeerSender.RESPONSE, info.build().toByteArray());
-        // A peer that has just restarted is polled at once, not at the end of the period.
+        // If the requester has not been polled over its present connection, as after its restart,
+        // poll it at once instead of at the next poll interval.
         for (PeerLink link : transport.links()) {
             if (link.peer().equals(peer) && link.connected() && pollsOf(link).sent == 0) {
                 poll(link);

@@ -30,7 +30,10 @@ import java.util.concurrent.CompletionStage;
  */
 @Singleton
 public final class ProgramCommands {
-    /** How long a call waits for the members to first report their programs and clocks. */
+    /**
+     * How long a program call waits for members that have not yet reported to this node which
+     * programs they have, or what their clocks read.
+     */
     private static final Duration REPORT_TIMEOUT = Duration.ofMillis(1_500);
 
     private static final long RETRY_MILLIS = 50;
@@ -121,9 +124,9 @@ public final class ProgramCommands {
     }
 
     /**
-     * The error with which a follower refuses a call: usually a redirect to the leader. If the
-     * leader runs a build without programs, it could not explain its own refusal, so the follower
-     * reports the missing program instead.
+     * The error with which a follower refuses a call: usually a redirect to the leader. But a
+     * leader whose build does not support programs could not tell the client why the call fails. In
+     * that case, the follower itself reports that the leader lacks the program.
      */
     private RuntimeException refusalOfFollower(ProgramCall call, EngineStatus status) {
         Optional<NodeId> old = status.leader().filter(members::runsOldBuild);

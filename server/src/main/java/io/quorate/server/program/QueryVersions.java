@@ -7,8 +7,8 @@ import io.quorate.server.lifecycle.NodeService;
 import jakarta.inject.Singleton;
 
 /**
- * Lets queries use a new version of a program once all members have it. The same rule applies to
- * program calls that go through the log.
+ * Lets queries use a new version of a program as soon as all members have it. Program calls that go
+ * through the log switch to it on the same condition.
  */
 @Singleton
 final class QueryVersions implements NodeService {

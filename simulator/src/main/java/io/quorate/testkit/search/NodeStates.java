@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeStates<M, V> {
 
-    /** The first boot of a node. */
+    /**
+     * The event that stands for a node's first boot. It has the kind {@code CRASH}, since each
+     * later boot follows a crash.
+     */
     static final Action BOOT = new Action(Action.Kind.CRASH, 0, false);
 
     private final SearchedCluster<M, V> cluster;

@@ -3,7 +3,7 @@ package io.quorate.testkit.search;
 import io.quorate.api.Provider;
 
 /**
- * An engine that can be searched, for {@code quorate sim --exhaustive}. Found by {@link
+ * An engine whose states {@code quorate sim --exhaustive} can explore exhaustively. Found by {@link
  * java.util.ServiceLoader}. Its name is that of the engine.
  */
 public interface SearchedEngine extends Provider {

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Compares the replicas of a {@link SimApplication} with a reference, which applies the commands
- * one at a time and never restarts. A decided command is the number of its operation, followed by
- * the application's command.
+ * Compares the replicas of a {@link SimApplication} with a reference state machine, which applies
+ * the commands one at a time and never restarts. Each decided command consists of a number that
+ * identifies the simulated client's operation, followed by the application's command.
  */
 final class ApplicationCheck {
 
@@ -70,7 +70,10 @@ final class ApplicationCheck {
         return application instanceof SimServer server ? server.pendingGoal() : Optional.empty();
     }
 
-    /** Creates the application's part of one process, from its durable state. */
+    /**
+     * Creates the replica of the application that runs in {@code process}, and restores it from the
+     * node's durable state.
+     */
     Replica replica(SimProcess process, SimCluster cluster) {
         Optional<SimServer.Instance> server =
                 application instanceof SimServer code

@@ -17,7 +17,8 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Damages the disks of nodes that repair them, and checks the outcome of each repair.
+ * Damages the disks of nodes that are set up to repair such damage, and checks the outcome of each
+ * repair.
  *
  * <p>Damage cannot be repaired if it hits both copies of a file, the end of a log after a crash, or
  * every copy of a command. The node must then refuse to start. So that the run can continue, the
@@ -31,8 +32,10 @@ final class DiskDamage implements RepairExtension {
     /**
      * A copy of a node's disk and state, taken before they were damaged.
      *
-     * @param isRepairable whether the node can determine everything that it has lost
-     * @param epoch the newest epoch that is certainly on the disk
+     * @param isRepairable whether the node must be able to repair the damage: the simulation then
+     *     fails if the node refuses to start
+     * @param epoch the newest epoch that is certainly on the disk, and that a repair must not
+     *     forget
      */
     private record Before(
             SimDisk.Image image, MachineState state, boolean isRepairable, long epoch) {}
@@ -42,7 +45,10 @@ final class DiskDamage implements RepairExtension {
     private final LogFormat format;
     private final SimRandom random;
 
-    /** The repair of the newest process of each node. */
+    /**
+     * For each node, the {@link SimRepair} that repairs the storage of its most recently started
+     * process.
+     */
     private final Map<NodeId, SimRepair> repairs = new TreeMap<>();
 
     private final Map<NodeId, Before> damaged = new TreeMap<>();
@@ -112,8 +118,10 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Stops a node cleanly and damages its files. The redundant copies that a repair needs are
-     * spared, so the damage is repairable.
+     * Stops a node cleanly and damages its files, but spares the redundant copies that a repair
+     * needs.
+     *
+     * @param losesData whether the node's log is damaged too, and its state may be lost
      */
     private void stopAndHarm(SimNode node, boolean losesData) {
         SimProcess process = Objects.requireNonNull(node.process());
@@ -159,8 +167,8 @@ final class DiskDamage implements RepairExtension {
 
     /**
      * Crashes a node and deletes some of its files, which the node always notices. The node with
-     * the highest ID also gets a flipped bit. No other node gets one, since a flip at the end of
-     * the log looks like a torn write and goes unnoticed.
+     * the highest ID, which alone may be lost for good, also gets a flipped bit. No other node gets
+     * one, since a flip at the end of the log looks like a torn write and goes unnoticed.
      */
     private void crashAndHarm(SimNode node) {
         SimProcess process = node.process();

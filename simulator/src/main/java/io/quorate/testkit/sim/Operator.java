@@ -47,7 +47,10 @@ final class Operator {
         }
     }
 
-    /** Stops the random changes. From now on the operator only makes all nodes voters. */
+    /**
+     * Stops the random changes. From then on, the operator's only goal is to make every node a
+     * voter.
+     */
     void close() {
         closing = true;
         allAreVoters = false;

@@ -80,8 +80,8 @@ final class SimWorkload {
     }
 
     /**
-     * Like {@link #close}, but first wakes the clients that have stopped, so that they get one more
-     * command decided after a second round of faults.
+     * Like {@link #close}, but also restarts the clients that have already stopped, so that they
+     * get one more command decided after a second round of faults.
      */
     void closeAgain() {
         close();
@@ -258,8 +258,8 @@ final class SimWorkload {
         }
 
         /**
-         * Completes a read. Its value is checked only if the node reports that the read is still
-         * valid.
+         * Completes a read. The value read is checked for correctness only if {@code ready} is
+         * still valid; otherwise the lease has ended, and the read counts as refused.
          */
         private void completeRead(
                 SimProcess at,

@@ -92,7 +92,10 @@ final class BatchStream extends InputStream implements Drainable, KnownLength {
         return field(head, at, Wire.PAYLOAD_TAG, envelope.payload().size());
     }
 
-    /** Omits a field whose value is 0, as Protobuf does. */
+    /**
+     * Writes a varint field to {@code head} at {@code at}, and returns the offset after it. Omits
+     * the field if its value is 0, as Protobuf does.
+     */
     private static int field(byte[] head, int at, int tag, int value) {
         return value == 0 ? at : varint(head, varint(head, at, tag), value);
     }

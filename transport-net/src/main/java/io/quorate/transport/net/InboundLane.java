@@ -25,9 +25,9 @@ public final class InboundLane {
     }
 
     /**
-     * Runs {@code delivery} under the lock of this lane. {@code delivery} receives a check of
-     * whether {@code flow} is still the newest connection, and must call that check before each
-     * envelope.
+     * Runs {@code delivery} under this object's lock. {@code delivery} is passed a function that
+     * tells whether {@code flow} is still the newest connection, and must call it before delivering
+     * each envelope.
      */
     public synchronized void deliver(Inflow flow, Consumer<BooleanSupplier> delivery) {
         delivery.accept(() -> flow == newest.get());

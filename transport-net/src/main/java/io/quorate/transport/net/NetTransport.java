@@ -75,7 +75,10 @@ public final class NetTransport implements Transport {
         this(context, settings, network, Optional.empty());
     }
 
-    /** Creates a transport whose network may use TLS, and that reports the state of its files. */
+    /**
+     * Creates a transport whose network may use TLS. The transport reports the status of the TLS
+     * files that {@code tls} loads.
+     */
     public NetTransport(
             TransportContext context,
             NetSettings settings,

@@ -3,10 +3,12 @@ package io.quorate.kv.etcd.program;
 import io.quorate.api.Bytes;
 
 /**
- * The stored metadata of a key. The key's value is stored separately, with the event that wrote it.
+ * The stored metadata of a key. The key's value is stored separately, with the etcd event (a put or
+ * a deletion) that last wrote the key.
  *
- * @param place the position of that event in the history
- * @param version 0 if the event is a deletion
+ * @param place the position of that event in the history of events
+ * @param version etcd's version of the key, which counts its puts since its creation; 0 if the
+ *     event is a deletion
  */
 record KeyRow(Place place, long createRevision, long version, long lease, int valueBytes) {
 

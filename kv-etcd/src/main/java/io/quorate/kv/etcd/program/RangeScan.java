@@ -8,8 +8,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one part of a {@link Selection}: as many of its first keys as the work limit of one program
- * run permits.
+ * Performs one part of the range read that a {@link Selection} describes: it reads keys from the
+ * start of the range, as many as the work limit of one program run permits.
  */
 final class RangeScan implements History.Visitor {
 

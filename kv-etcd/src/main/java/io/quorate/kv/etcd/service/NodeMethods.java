@@ -30,7 +30,10 @@ import io.quorate.kv.v1.StatusReply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods of Cluster, Maintenance and Auth, which answer from the node's own status. */
+/**
+ * The methods of etcd's services Cluster, Maintenance and Auth, which answer from the node's own
+ * status.
+ */
 final class NodeMethods {
 
     /** The smallest database size that is reported, since clients treat 0 as a missing value. */
