@@ -150,7 +150,10 @@ final class AcceptWire {
 
     // ---- decoding ----
 
-    /** Whether an envelope contains, after its version, this message and nothing else. */
+    /**
+     * Whether {@code envelope}, from {@code start} (just after the format version) on, contains one
+     * {@link Accept} and nothing else.
+     */
     static boolean isAccept(byte[] envelope, int start) throws IOException {
         if (start == envelope.length || envelope[start] != BODY_TAG) {
             return false;

@@ -56,7 +56,7 @@ final class Acceptor implements Records.Replay {
 
     // ---- recovery ----
 
-    /** Call before the replay, which then does not cache the values that the snapshot covers. */
+    /** Notes the snapshot's position. Call it before the replay, to cache no values up to there. */
     void restored(long snapshot) {
         slots.decidedUpTo(snapshot);
     }
@@ -135,8 +135,8 @@ final class Acceptor implements Records.Replay {
             }
         }
         if (snapshot > checkpointDecided) {
-            // The snapshot may come from another node. This node's own values below it may then
-            // differ from the chosen values, so drop them.
+            // The snapshot may come from another node. The values that this node accepted up to the
+            // snapshot's position may then differ from the chosen values, so drop them.
             trimTo(snapshot);
         }
         long first = applied;
@@ -189,7 +189,7 @@ final class Acceptor implements Records.Replay {
         }
     }
 
-    /** Promises a ballot. The promise may be sent only once the newest record is durable. */
+    /** Logs a promise of the ballot. It may be sent only once the newest log record is durable. */
     void promise(long ballot, Effects<PaxosMessage> effects) {
         check(ballot > promised, "promises only rise: %d after %d", ballot, promised);
         promised = ballot;
@@ -216,8 +216,8 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Like {@link #accept}, for this node's own proposals. No capacity limit applies, since a
-     * leader never resends a proposal to itself.
+     * Like {@link #accept}, for this node's own proposals. It skips none for lack of capacity: a
+     * leader never resends a proposal to itself, so it would never accept a skipped one.
      */
     List<Long> acceptOwn(long ballot, List<Item> items, Effects<PaxosMessage> effects) {
         return accept(ballot, items, true, effects);
@@ -275,8 +275,8 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Whether accepting {@code item} would exceed this node's capacity. A value that fills a gap
-     * between slots never does, since all slots above wait for it.
+     * Whether accepting {@code item} would exceed this node's capacity. Always false for a value
+     * that fills a gap: the slots above the gap cannot be applied without it.
      */
     private boolean exceedsCapacity(Item item) {
         return item.slot() > slots.newest() && (isFull() || isDiskBehind());
@@ -380,8 +380,8 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Builds the {@link Promise} for a candidate, which reports the slots above {@code decided},
-     * from {@code from} on.
+     * Builds the {@link Promise} for a candidate. The promise reports what this acceptor has
+     * accepted in the slots that are above {@code decided} and not below {@code from}.
      *
      * @param decided all slots up to this one are chosen
      * @param inEffect the configuration that governs the slot after {@code decided}
@@ -423,8 +423,8 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Drops all slots up to {@code upTo}, and writes a checkpoint, so that their records can be
-     * released.
+     * Drops all slots up to {@code upTo}, and logs a checkpoint record, so that the log records of
+     * the dropped slots can be released.
      *
      * @param decided all slots up to this one are decided, and hold their chosen values
      */
@@ -449,16 +449,16 @@ final class Acceptor implements Records.Replay {
                 configuration > Math.max(checkpointDecided, snapshot)
                         || decided - Math.max(checkpointDecided, snapshot) >= config.window()
                         || slots.decidedBytes() - checkpointBytes >= config.windowBytes();
-        // A restart may trim applied slots beyond the snapshot. Write no checkpoint in that case:
-        // it would record a log that begins after the end of its snapshot, leaving a gap.
+        // Recovery may have dropped applied slots above the snapshot. Write no checkpoint record
+        // then: it would state that the log begins later than the snapshot ends, leaving a gap.
         if (isDue && decided > checkpointDecided && trimmed <= snapshot) {
             checkpoint(decided, effects);
         }
     }
 
     private void checkpoint(long decided, Effects<PaxosMessage> effects) {
-        // Never lower the decided position: after a restart, the learner may still be behind the
-        // last checkpoint.
+        // Never lower checkpointDecided: after a restart, this node's decided position may still be
+        // behind its last checkpoint record.
         checkpointDecided = Math.max(checkpointDecided, decided);
         append(Records.checkpoint(promised, trimmed, checkpointDecided), effects);
         checkpointLsn = newestLsn;

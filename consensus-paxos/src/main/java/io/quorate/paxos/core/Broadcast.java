@@ -21,8 +21,7 @@ final class Broadcast {
     private long announced;
 
     /**
-     * @param base the last slot that the leader does not propose in this ballot; its proposals
-     *     begin after it
+     * @param base the leader proposes in this ballot only in slots above this one
      */
     Broadcast(long ballot, long base, int batchBytes, Peers peers) {
         this.ballot = ballot;

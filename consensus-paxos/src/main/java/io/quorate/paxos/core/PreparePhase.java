@@ -18,9 +18,15 @@ final class PreparePhase {
 
     /** The result of {@link #advance}. */
     enum Outcome {
-        /** Phase 1 is not finished: promises or values are missing, or no attempt is running. */
+        /**
+         * Phase 1 is not finished: the candidate still lacks promises, or some of the values that
+         * it must propose again. Also returned if no attempt is running.
+         */
         OPEN,
-        /** A prepare quorum has promised, and no value is missing. */
+        /**
+         * A prepare quorum has promised, and the candidate has all the values that it must propose
+         * again.
+         */
         WON,
         /** While this node was leading, another leader has decided a newer configuration. */
         OVERTAKEN,
@@ -189,7 +195,8 @@ final class PreparePhase {
     }
 
     /**
-     * Handles a tick: resends requests at intervals, which also keeps the voters from campaigning.
+     * Handles a tick: resends the requests of phase 1 at intervals. A repeated Prepare also keeps
+     * the voters from starting elections of their own.
      *
      * @param timeoutTicks how long the attempt may go on without progress
      * @return false if the attempt has timed out
@@ -200,8 +207,9 @@ final class PreparePhase {
             return true;
         }
         if (!node.acceptor().isDurable(candidate.promiseLsn())) {
-            // No Prepare has been sent yet, since it waits for this node's promise to be durable. A
-            // new ballot would only wait for the same slow disk again.
+            // Do not time out: no Prepare has been sent yet, since it waits for this node's promise
+            // to be durable. A retry with a new ballot would only wait for the same slow disk
+            // again.
             candidate.onSyncTick();
             return true;
         }

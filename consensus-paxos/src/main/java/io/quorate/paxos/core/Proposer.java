@@ -86,9 +86,9 @@ final class Proposer {
     }
 
     /**
-     * Whether this leader is blocked by a missing slot that was decided before its phase 2 began,
-     * and no reachable peer is known to have all those slots. It must then run phase 1 again. The
-     * check runs only once every four election timeouts.
+     * Whether this leader must run phase 1 again to learn a slot: it lacks one of the slots that
+     * were decided before its phase 2 began, and no reachable peer is known to have all of them.
+     * The check runs only once every four election timeouts.
      */
     boolean isStuck() {
         long now = node.clock().now();
@@ -122,7 +122,10 @@ final class Proposer {
         return overtaken;
     }
 
-    /** Whether a newer configuration is decided that this leader has not proposed. */
+    /**
+     * Whether a configuration newer than this leader's is decided, and this leader did not propose
+     * it.
+     */
     boolean isUnderOldMembers() {
         long version = node.configurations().current().version();
         boolean own =

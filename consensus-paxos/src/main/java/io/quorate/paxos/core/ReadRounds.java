@@ -18,8 +18,8 @@ final class ReadRounds {
     /**
      * A read, and the node that requested it.
      *
-     * @param requester the follower that requested the read, which identifies it by its boot number
-     *     {@code bootId} and by {@code id}; absent for this node's own reads
+     * @param requester the follower that requested the read; absent for this node's own reads. The
+     *     follower identifies the read by {@code id} and by its own boot number, {@code bootId}
      */
     record Reader(long id, Optional<NodeId> requester, long bootId) {}
 
@@ -63,7 +63,8 @@ final class ReadRounds {
     }
 
     /**
-     * Whether reads wait for a message newer than {@code seq}, so that the leader must send one.
+     * Whether the leader must send another message to confirm its leadership for waiting reads,
+     * given that its newest message has sequence number {@code seq}.
      */
     boolean needRound(long seq) {
         return !rounds.isEmpty() && rounds.getLast().seq() > seq;

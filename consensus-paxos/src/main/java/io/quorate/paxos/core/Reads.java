@@ -180,7 +180,10 @@ final class Reads {
         peerReads.drainLeaderReads().forEach(id -> effects.refuse(id, leader.notLeader()));
     }
 
-    /** Releases the quorum reads whose slots are decided. */
+    /**
+     * Releases each read that asked a quorum for its read index, once this node has decided all
+     * slots up to that index.
+     */
     void release(Effects<PaxosMessage> effects) {
         List<Long> again =
                 peerReads.release(

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotOrigin {
 
     /**
-     * The minimum time of silence after which this node gives up on the peer. It is several times
-     * the interval at which a sender repeats its snapshot offer during a transfer.
+     * The minimum time for which the snapshot's sender must be silent before this node gives up on
+     * it. It is several times the interval at which a sender repeats its snapshot offer during a
+     * transfer.
      */
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(3);
 

@@ -57,8 +57,8 @@ final class Voting {
         }
         if (ballot > acceptor.promised()) {
             if (!support.isAllowed(from, prepare.released())) {
-                // The lease promise forbids supporting this candidate for now. The candidate will
-                // resend its Prepare.
+                // This node has promised the current leader to support no other candidate during
+                // that leader's lease. The candidate will resend its Prepare.
                 return;
             }
             roles.follow(Optional.empty(), "promised ballot " + Ballot.text(ballot), effects);
@@ -124,8 +124,9 @@ final class Voting {
         if (newPromise || !accepted.isEmpty()) {
             effects.sendWhenDurable(from, reply(accept, accepted, leasePromise.millis()));
         } else {
-            // Give a lease promise only if the promise of the leader's ballot is already on disk:
-            // after a restart, this voter must still be bound to the same leader.
+            // This reply does not wait for the disk. So it promises the leader a lease only if this
+            // voter's promise of the leader's ballot is already durable: after a restart, this
+            // voter must still be bound to the same leader.
             long millis = acceptor.isPromiseDurable() ? leasePromise.millis() : 0;
             effects.send(from, reply(accept, accepted, millis));
         }

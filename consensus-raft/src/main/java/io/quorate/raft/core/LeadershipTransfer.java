@@ -98,14 +98,16 @@ final class LeadershipTransfer {
             return;
         }
         if (open.id() != null && replication.isUnfitToLead(open.target())) {
-            // The target has priority 0, and another voter could lead. That was not known when the
-            // transfer was requested, for example because the target had not reported its priority.
+            // Give up: the target has priority 0, which means that it should never lead, and
+            // another voter could. That was not known when the transfer was requested, for example
+            // because the target had not reported its priority.
             running = null;
             effects.giveUp(open.id(), Priority.neverLeads(open.target()));
             return;
         }
         long last = node.log().lastIndex();
-        // Wait for the commit too, or the clients of the last entries would get an unknown outcome.
+        // Hand over only once the last entry is also committed. Otherwise the clients that wait for
+        // the last entries would get an unknown outcome.
         if (replication.matchIndex(open.target()) == last && node.commitIndex() == last) {
             sentTimeoutNow = true;
             leasedReads.end(effects);

@@ -57,8 +57,8 @@ final class ReadQueue {
     }
 
     /**
-     * Assigns the read index and the confirming round to the reads that have arrived since the last
-     * round.
+     * Gives the reads that have arrived since the last call {@code commitIndex} as their read
+     * index, and makes them wait until a majority acknowledges heartbeat round {@code round}.
      */
     void startRound(long commitIndex, long round) {
         long term = node.log().term(commitIndex);
@@ -70,8 +70,8 @@ final class ReadQueue {
     }
 
     /**
-     * Releases the reads of all rounds up to {@code round}, because a majority has acknowledged
-     * that round.
+     * Releases the reads that wait for a heartbeat round up to {@code round}. A majority has
+     * acknowledged that round, and so confirmed this node's leadership.
      */
     void confirmed(long round, Effects<RaftMessage> effects) {
         while (!waiting.isEmpty() && waiting.getFirst().round() <= round) {

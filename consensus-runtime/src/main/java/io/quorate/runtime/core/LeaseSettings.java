@@ -16,8 +16,8 @@ public final class LeaseSettings {
     /**
      * The setting that enables leases.
      *
-     * @param condition a clause for the setting's description that states what the other nodes must
-     *     do
+     * @param condition ends the setting's description: a clause that states what lease reads
+     *     require of the other nodes
      */
     public static Setting leaseReads(String condition) {
         return Setting.bool(

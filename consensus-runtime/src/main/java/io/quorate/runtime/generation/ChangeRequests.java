@@ -39,7 +39,10 @@ final class ChangeRequests {
     private final Lanes clock;
     private final Executor loop;
 
-    /** The change whose precheck is in progress. */
+    /**
+     * The check that every member can make a requested engine change, while it runs; otherwise
+     * null.
+     */
     private @Nullable Precheck precheck;
 
     /**
@@ -131,9 +134,10 @@ final class ChangeRequests {
     }
 
     /**
-     * Refuses the change unless the voters that are not excluded from it form both a quorum of the
-     * new engine and a majority. Without a quorum, the new engine could decide nothing, not even a
-     * change back to the old engine. Without a majority, its boot handshake could not complete.
+     * Refuses the change unless the voters, without those that it declares gone, form both a quorum
+     * of the new engine and a majority. Without a quorum, the new engine could decide nothing, not
+     * even a change back to the old engine. Without a majority, the new engine could not complete
+     * its boot handshake, in which peers confirm that a node has lost no data.
      */
     private void requireQuorum(EngineChange change, ControlMessage.PrecheckRequest request) {
         List<NodeId> voters = request.members().voters();
@@ -171,8 +175,9 @@ final class ChangeRequests {
     }
 
     /**
-     * Refuses a change that excludes a connected node from the {@link Precheck}. If that node runs
-     * an older build, it would apply the change's {@link Seal}s as ordinary commands.
+     * Refuses a change that declares a node gone although it is connected. Such a node is left out
+     * of the {@link Precheck}, so it could be running an older build, which would apply the
+     * change's {@link Seal}s as ordinary commands.
      */
     private void refuseIfAlive(EngineChange change) {
         for (PeerLink link : factory.context().transport().links()) {
@@ -210,8 +215,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Sends the precheck requests that are due, and closes the generation once all members have
-     * confirmed.
+     * Sends the precheck requests that are due. Once all members have confirmed that they can run
+     * the new engine, proposes to close the generation.
      */
     void poll() {
         Precheck current = precheck;
@@ -304,7 +309,10 @@ final class ChangeRequests {
         }
     }
 
-    /** Completes the decided changes, because their new generation now serves this node. */
+    /**
+     * Completes the pending engine changes whose {@link Seal.Close} is decided. Called once the new
+     * {@code generation} has started on this node.
+     */
     void onGenerationStarted(Generation generation) {
         check(
                 decided.isEmpty() || decided.lastKey() < generation.start(),

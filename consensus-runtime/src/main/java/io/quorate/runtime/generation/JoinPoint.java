@@ -99,8 +99,8 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
 
     /**
      * Writes this join point into a new storage, which must have been opened for the engine {@link
-     * Generation#origin}. If this is interrupted, the peers still detect that the node has lost its
-     * data.
+     * Generation#origin}. The storage is marked as the replacement of the lost one only at the end.
+     * So if this call is interrupted, the peers still detect that the node has lost its data.
      */
     public void writeTo(Storage storage, int group, Engines engines, State state)
             throws IOException {

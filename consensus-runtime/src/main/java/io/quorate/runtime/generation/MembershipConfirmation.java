@@ -12,10 +12,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Performs a membership change, and confirms it only if it was decided before the generation was
- * closed. Only then does the next generation start with the new members. The engine may report the
- * new members before the state machine has applied an earlier {@link Seal.Close}, so this class
- * waits for the state machine to catch up.
+ * Performs a membership change, and confirms it only if it was decided before the {@link
+ * Seal.Close} that ends the generation, if there is one. The next generation would not take over a
+ * later change. The engine may report the new members before the state machine has applied an
+ * earlier {@link Seal.Close}, so this class waits for the state machine to catch up.
  */
 final class MembershipConfirmation {
 
@@ -75,7 +75,10 @@ final class MembershipConfirmation {
         return outcome;
     }
 
-    /** Converts the membership versions in an error from the engine's numbering to the group's. */
+    /**
+     * Converts the membership versions in an error from the current engine's own numbering to the
+     * group's, which keeps growing across generations.
+     */
     private Throwable translate(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof ConsensusException known
@@ -111,9 +114,9 @@ final class MembershipConfirmation {
     }
 
     /**
-     * The highest position that this node knows to be decided or stored on a peer. Peers count too,
-     * because a leader that decides positions out of order may complete a membership change before
-     * it knows all earlier decisions.
+     * The highest position that this node knows to be decided, or knows a peer to have stored. The
+     * peers' positions are included because a leader that decides positions out of order may
+     * complete a membership change before it knows all earlier decisions.
      */
     private static long newestDecided(EngineStatus status) {
         return status.peers().stream()

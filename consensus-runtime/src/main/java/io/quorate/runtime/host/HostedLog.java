@@ -12,8 +12,9 @@ import java.util.List;
 /**
  * A replica's log as the loop lane uses it.
  *
- * <p>Invariant: a released prefix is deleted only after all records appended before the release are
- * durable, because those records may carry state that the core copied from the prefix.
+ * <p>Invariant: when the protocol core releases a prefix of the log, that prefix is deleted only
+ * after all records appended before the release are durable. Those records may carry state that the
+ * core copied from the prefix.
  *
  * @param <M> the core's messages
  */

@@ -13,18 +13,19 @@ public final class Incarnations {
     private Incarnations() {}
 
     /**
-     * Marks a new storage as the replacement of all earlier storages of its node, from a position
-     * on. Peers then accept the node although it has lost data. Such a node must not count in
-     * quorums, so the storage must already have a snapshot in which the node is a learner.
+     * Marks a new storage as the replacement of all earlier storages of its node, from {@code
+     * position} on. Peers then accept the node although it has lost data. Such a node must not
+     * count in quorums, so the storage must already have a snapshot in which the node is a learner.
      */
     public static void replaceAt(long position, Storage storage, int group) {
         storage.putNote(group, KnownBoots.replacingAt(position).encode());
     }
 
     /**
-     * Whether {@code own} conflicts with what a peer's storage remembers about {@code node}. That
-     * is the case if {@code witness} has recorded a different incarnation of the node, and {@code
-     * own} is not marked as the replacement of that incarnation.
+     * Whether {@code own}, the storage of {@code node}, conflicts with what {@code witness}, a
+     * peer's storage, remembers about that node. That is the case if {@code witness} has recorded a
+     * different incarnation of the node, and {@code own} is not marked as the replacement of that
+     * incarnation.
      */
     public static boolean isDisowned(NodeId node, Storage own, Storage witness, int group) {
         Boot known = boots(witness, group).known(node);

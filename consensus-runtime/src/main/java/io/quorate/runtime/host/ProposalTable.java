@@ -47,8 +47,9 @@ final class ProposalTable {
     }
 
     /**
-     * Records the position that the core assigned to a proposal, unless the proposal has timed out.
-     * Earlier proposals at this position or a later one fail with an unknown outcome.
+     * Records the position that the protocol core assigned to a proposal, unless the proposal has
+     * timed out. Proposals that were earlier assigned this position or a higher one fail with an
+     * unknown outcome.
      */
     void assign(long id, long position, long epoch) {
         Invariant.check(
@@ -154,8 +155,9 @@ final class ProposalTable {
     }
 
     /**
-     * Times out the late proposals with an unknown outcome. That includes those without a position
-     * yet: the core has received them, and may still propose them.
+     * Fails the proposals that are past their deadline, and reports their outcome as unknown. The
+     * outcome is unknown even if a proposal has no position yet: the protocol core has received it,
+     * and may still propose it.
      */
     private static void expire(
             ArrayDeque<PendingProposal> queue, long nowNanos, ConsensusError why) {

@@ -24,7 +24,10 @@ final class ReadLeases {
         this.tickNanos = new long[isUsed ? TICKS_KEPT : 1];
     }
 
-    /** Records the current time. Call it before the core starts, and before each tick. */
+    /**
+     * Records the time of a tick, from which leases that start at that tick are measured. Call it
+     * before the protocol core starts, and before each tick.
+     */
     void ticked() {
         tickNanos[(int) (ticks % tickNanos.length)] = clock.nanoTime();
         ticks++;

@@ -160,9 +160,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     }
 
     /**
-     * Executes the batch's snapshot effects, and starts a snapshot if one is due.
+     * Executes the snapshot effects in the protocol core's current batch of effects, and starts a
+     * snapshot if one is due.
      *
-     * @param logBytes the total size of all records so far
+     * @param logBytes the total size of all log records so far
      */
     void flush(long logBytes) {
         for (EffectBatch.SnapshotOffer<M> offer : effects.offers) {
@@ -305,8 +306,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         taker.currentIs(snapshot);
         accepted.removeIf(offer -> offer.snapshot().position() <= snapshot.position());
         pipeline.restoredTo(snapshot.position());
-        // Queue the jump to the snapshot's position as an effect, so that it follows the earlier
-        // decisions of this batch.
+        // Skip to the snapshot's position through the queue of effects, not at once, so that the
+        // decisions queued earlier in this batch are handled first.
         effects.jumpTo(snapshot.position());
         effects.event(
                 EngineEvent.Kind.SNAPSHOT_INSTALLED,

@@ -77,8 +77,8 @@ final class CatalogContents {
     }
 
     /**
-     * The log record that removes a group from the catalog, and marks the {@link Lineage} {@code
-     * over} as ended.
+     * The log record that removes {@code group} from the catalog. It also stores {@code over}, the
+     * {@link Lineage} of the removed group, as ended.
      */
     static Bytes remove(int group, Lineage over) {
         return life(REMOVED, group, over);
@@ -94,8 +94,8 @@ final class CatalogContents {
     }
 
     /**
-     * The records that rebuild these contents, for rewriting the catalog's log. The result is the
-     * same if any suffix of the old log is replayed before them.
+     * The records that rebuild these contents, for rewriting the catalog's log. They rebuild the
+     * same contents even if any suffix of the old log is replayed before them.
      */
     List<Bytes> records() {
         List<Bytes> records = new ArrayList<>();

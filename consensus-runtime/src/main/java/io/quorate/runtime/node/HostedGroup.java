@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open group. It has the same sessions and switchable engine as a standalone replica, but runs
- * them on the node's shared storage, transport and threads.
+ * An open group on a node with many groups. It has the same sessions and switchable engine as a
+ * replica that runs on its own, but runs them on the node's shared storage, transport and threads.
  */
 final class HostedGroup implements ReplicaRuntime.Group {
     private final int number;
@@ -39,7 +39,9 @@ final class HostedGroup implements ReplicaRuntime.Group {
      */
     private @Nullable Lanes deliveries;
 
-    /** Creates the parts without starting them. */
+    /**
+     * Creates the replica's components, such as its storage and transport, without starting them.
+     */
     HostedGroup(
             StoredReplica stored,
             StateMachine state,
@@ -140,7 +142,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
         if (isClosed() || admission.isJoining(() -> engine.status().applied())) {
             return !isClosed();
         }
-        // The caller may now make this replica a voter, so the end of the join must be durable.
+        // The caller may now make this replica a voter, so first wait until the catalog's record
+        // that the replica has finished joining is durable.
         catalog.awaitDurable();
         return false;
     }
@@ -200,8 +203,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
         }
 
         /**
-         * Wakes the replica, because a sleeping replica would notice too late that its leader is
-         * down.
+         * Wakes the replica when its group sends a submitted command or its outcome. A sleeping
+         * replica would notice too late that its leader is down.
          */
         @Override
         public void onSubmit() {

@@ -31,8 +31,8 @@ final class LogBudget {
     private static final long COMMAND_BYTES_MIN = 256;
 
     /**
-     * After this many checks, a group may be compacted again even without new commands: the last
-     * compaction may have kept records for a peer that was catching up.
+     * After this many calls of {@link #check}, a group may be compacted again even without new
+     * commands: the last compaction may have kept records for a peer that was catching up.
      */
     private static final int RETRY_CHECKS = 20;
 
@@ -47,7 +47,7 @@ final class LogBudget {
     /** The position at which each group was last compacted. */
     private final Map<HostedGroup, Long> compactedAt = new HashMap<>();
 
-    /** The last known log size of each open group, by its number. The next field is their sum. */
+    /** The last known log size of each open group, by its number. Their sum is totalBytes. */
     private final Map<Integer, Weighed> weights = new TreeMap<>();
 
     private long totalBytes;

@@ -64,7 +64,10 @@ final class PeerNode {
         return true;
     }
 
-    /** Returns whether the peer has come up or gone down. */
+    /**
+     * Counts a tick of the peer's silence, and returns whether the peer has come up or gone down.
+     * It is up only if it has acknowledged this node's boot ({@code hasAcknowledged}).
+     */
     boolean onTick(boolean hasAcknowledged, long nowNanos) {
         knowsThisBoot = hasAcknowledged;
         boolean wasAlive = isAlive;

@@ -83,8 +83,8 @@ public final class RepairableGroup {
     }
 
     /**
-     * Opens the storage as {@link #open} does, but only if it is marked with the engine name in the
-     * context {@code owned}.
+     * Opens the storage as {@link #open} does, but only if the engine name that the storage is
+     * marked with equals the one in {@code owned}.
      */
     public Storage openStorage(StorageContext owned, Consumer<String> repaired) {
         opened = RepairableStorage.open(owned, this::formats, repaired);

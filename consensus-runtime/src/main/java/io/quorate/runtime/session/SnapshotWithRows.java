@@ -12,10 +12,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A snapshot that is being read. If its state machine kept sessions in memory, {@link
- * SessionCommand#MARK} and the {@link SessionRows} precede the application's bytes.
+ * A snapshot that is being read, split into the stored rows of the client sessions and the
+ * application's state. If its state machine kept sessions in memory, {@link SessionCommand#MARK}
+ * and the {@link SessionRows} precede the application's bytes.
  *
- * @param rows empty if the snapshot has none
+ * @param rows the rows of the sessions; empty if the snapshot has none
  * @param state the application's bytes
  */
 record SnapshotWithRows(Map<Bytes, Bytes> rows, InputStream state) {

@@ -158,7 +158,7 @@ final class CommitLane {
 
     /**
      * Commits all queued records on the calling thread. Returns early if the log has failed. If the
-     * disk is full, fails the log, because the caller is closing and cannot wait.
+     * disk is full, fails the log, because the caller is closing and cannot wait for free space.
      *
      * <p>The queued records may include those of groups that stay open. Their listeners are
      * notified by an extra task on the executor, because there may be no later batch to notify
@@ -315,7 +315,8 @@ final class CommitLane {
     }
 
     /**
-     * Commits all queued records, and makes the {@link SyncedMark} durable. No append may follow.
+     * Commits all queued records, and syncs the file that records how far the log is synced ({@link
+     * SyncedMark}). No append may follow.
      */
     void close() {
         synchronized (this) {

@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What can still be read of a damaged storage, without changing its files. A replay passes only the
- * {@linkplain io.quorate.api.LogFormat#outline outlines} of records, and reading a damaged record
- * fails. Used by one thread at a time.
+ * A view of what can still be read of a damaged storage; it never changes the storage's files. A
+ * replay passes only the {@linkplain io.quorate.api.LogFormat#outline outlines} of records (the
+ * records without their commands), and reading a damaged record fails. Used by one thread at a
+ * time.
  */
 public final class DamagedStorageView implements Storage {
 
@@ -30,8 +31,8 @@ public final class DamagedStorageView implements Storage {
     /**
      * Opens the storage in the context's directory, which must not be in use.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if it is unknown which records
-     *     are lost
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the damage makes it
+     *     impossible to determine which records were lost
      */
     public static DamagedStorageView open(StorageContext context, LogFormats formats) {
         try {

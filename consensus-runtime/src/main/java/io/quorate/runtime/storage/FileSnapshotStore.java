@@ -161,9 +161,7 @@ final class FileSnapshotStore implements SnapshotStore {
         return Optional.ofNullable(current).map(PublishedSnapshot::info);
     }
 
-    /**
-     * The current snapshot for inspection reports, in which a checkpoint's size includes its files.
-     */
+    /** The current snapshot, for inspection reports. A checkpoint's size includes its files. */
     synchronized Optional<SnapshotInfo> described() {
         long copied = current == null ? 0 : current.copiedBytes();
         return current()
@@ -311,7 +309,8 @@ final class FileSnapshotStore implements SnapshotStore {
                 // engine's event loop needs the lock.
                 before.replaced();
             } catch (IOException e) {
-                // The new snapshot is current anyway. The next start removes the old files.
+                // Ignore the failed removal: the new snapshot is current anyway, and the next start
+                // removes the old files.
             }
         }
     }
@@ -407,8 +406,8 @@ final class FileSnapshotStore implements SnapshotStore {
         SnapshotExport running = export;
         PublishedSnapshot stream = running == null ? null : running.stream().orElse(null);
         if (running != null && stream != null && stream.info().equals(info)) {
-            // Holding the exported checkpoint does not count as activity, which would delay new
-            // snapshots; only reading it does. See SnapshotExport.isActive.
+            // An active export delays new snapshots. So only reading the exported checkpoint marks
+            // the export as active; holding it does not. See SnapshotExport.isActive.
             stream.acquire();
             return new HeldSnapshot(stream, running::touch);
         }

@@ -133,8 +133,8 @@ final class GroupLog {
     }
 
     /**
-     * Checks the invariant after each change. A violation could acknowledge records that are not
-     * durable.
+     * Checks, after each change, that the LSN counters agree with the index and the pending
+     * records. If they did not, the log could acknowledge records that are not durable.
      */
     private void check() {
         Invariant.check(
@@ -216,7 +216,8 @@ final class GroupLog {
     }
 
     /**
-     * Points the index of a record to its durable copy, unless the record was released meanwhile.
+     * Called when a record's relocated copy is durable: points the record's index entry to the
+     * copy, unless the record was released meanwhile.
      */
     synchronized void copied(long lsn, Segment segment, long offset, int length) {
         pendingCopies--;
@@ -266,8 +267,8 @@ final class GroupLog {
             return WalBatchReader.payload(entry, group, lsn);
         } catch (IOException e) {
             synchronized (this) {
-                // The record may have been released or copied, and its segment removed, during the
-                // read.
+                // During the read, the record's segment may have been deleted, because the record
+                // was released or moved to a newer segment.
                 checkPresent(lsn);
                 if (!index.get(lsn).equals(entry)) {
                     return read(lsn);

@@ -37,8 +37,8 @@ final class LogRewrite implements AutoCloseable {
         this.redundancy = redundancy;
         this.segmentBytes = segmentBytes;
         this.lastBatch = lastBatch;
-        // Remove the outline files of an earlier attempt at this rewrite, which may describe
-        // different batches.
+        // Remove the outline files (per-segment summaries for repair) that an earlier attempt at
+        // this rewrite has left: they may describe different batches.
         redundancy.remove(name -> OutlineFiles.isUnlisted(name, old));
     }
 

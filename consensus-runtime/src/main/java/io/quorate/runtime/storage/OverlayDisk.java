@@ -71,8 +71,8 @@ final class OverlayDisk implements Disk {
     }
 
     /**
-     * The underlying directory, so that a stored checkpoint can be read. A dry run writes no
-     * checkpoint.
+     * The path of the underlying directory, through which a stored checkpoint is read. Writes to
+     * this path would bypass the overlay, but a dry run writes no checkpoint.
      */
     @Override
     public Optional<Path> location() {
@@ -132,7 +132,8 @@ final class OverlayDisk implements Disk {
         private void put(long number, int within, byte[] chunk) throws IOException {
             boolean isZero = Arrays.equals(chunk, 0, chunk.length, ZEROS, 0, chunk.length);
             if (isZero && chunk.length == PAGE) {
-                // New segments are filled with zeros, so share one page for them.
+                // A new log segment is filled with zeros. To save memory, all-zero pages share one
+                // array.
                 pages.put(number, ZEROS);
                 return;
             }

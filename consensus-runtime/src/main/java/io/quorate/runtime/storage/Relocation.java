@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
  * not even be open. Runs on the {@link WalLanes#files} executor.
  *
  * <p>The oldest segment is emptied if few of its records are still needed, or if less than half of
- * the whole log is. So on average, relocation writes no more bytes than the groups themselves do.
+ * the whole log is still needed. So on average, relocation copies no more bytes than it discards,
+ * and thus no more than the groups themselves write.
  */
 final class Relocation {
     private static final Logger LOG = LoggerFactory.getLogger(Relocation.class);
@@ -34,7 +35,8 @@ final class Relocation {
     private final CommitLane lane;
 
     /**
-     * The log of the record that the current {@link #step} copied last; null if no step is running.
+     * The group's log to which the record that the current {@link #step} copied last belongs; null
+     * if no step is running.
      */
     private volatile @Nullable GroupLog awaited;
 
@@ -73,8 +75,8 @@ final class Relocation {
     /**
      * Copies the next records of the oldest segment to the log's end, if that is due.
      *
-     * @return whether the copies are durable already; then no later commit of the log will signal
-     *     that the next step is due
+     * @return whether the copies are durable already. The caller must then schedule the next step
+     *     itself, because no later commit of the log will signal that it is due
      */
     boolean step(List<GroupLog> logs) {
         if (awaited != null && !hasFinishedStep()) {

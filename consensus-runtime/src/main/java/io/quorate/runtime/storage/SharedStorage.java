@@ -31,14 +31,16 @@ import java.util.stream.Stream;
 public final class SharedStorage implements AutoCloseable {
 
     /**
-     * The engine name in the manifest of a shared storage. Builds that cannot read relocated
-     * records do not know this name, and so refuse the storage.
+     * The name that the manifest of a shared storage holds in place of an engine name. Older
+     * builds, which cannot read records that were moved between segments, do not know this name,
+     * and so refuse the storage.
      */
     public static final String OWNER = "many-groups";
 
     /**
-     * The number of the log in which the node lists its groups. Its records are copied whole into
-     * their outlines (the redundant copies for repair, which in other logs omit the commands).
+     * The number of the catalog: the log in which the node lists its groups. The redundant copies
+     * that are kept for repair (outlines) hold its records in full, whereas for other logs they
+     * omit the commands.
      */
     public static final int CATALOG = 0;
 
@@ -200,7 +202,10 @@ public final class SharedStorage implements AutoCloseable {
         }
     }
 
-    /** Destroys all logs but these and the catalog. Call it once, before {@link #allocate}. */
+    /**
+     * Destroys all logs except {@code logs} and the catalog (the log that lists the node's groups).
+     * Call it once, before {@link #allocate}.
+     */
     public void retainOnly(Set<Integer> logs) {
         logs.forEach(this::reserve);
         wal.logNumbers().stream()

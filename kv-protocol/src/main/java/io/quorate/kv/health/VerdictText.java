@@ -38,8 +38,8 @@ final class VerdictText {
             case HEALTHY, DEGRADED -> nodes;
             case READ_ONLY -> nodes + ", too many disks are full for writes";
             case NO_LEADER -> nodes + " elect one; clients wait";
-            // Speak only of the nodes that were reached: the others may have a quorum among
-            // themselves.
+            // Claim only that the nodes reached from here have no quorum: the unreached nodes may
+            // have one among themselves.
             case NO_QUORUM ->
                     nodes
                             + (up == 0

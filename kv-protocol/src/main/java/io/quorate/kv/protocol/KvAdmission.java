@@ -5,7 +5,8 @@ package io.quorate.kv.protocol;
 public interface KvAdmission {
 
     /**
-     * Returns the service for one call: the node's own, or one that refuses the call. Never blocks.
+     * Returns the service for one call: the node's real service if {@code caller} may call {@code
+     * method}, and otherwise one that refuses the call. Never blocks.
      */
     KvService servedTo(KvCaller caller, KvMethod<?, ?> method);
 }

@@ -31,7 +31,8 @@ public final class ReplyQueue<R> {
         try {
             eventLoop.execute(task);
         } catch (RejectedExecutionException e) {
-            // The front end has stopped, and has closed its connections.
+            // Drop the replies: the event loop rejects tasks only after the front end has stopped
+            // and closed its connections.
             replies.clear();
         }
     }

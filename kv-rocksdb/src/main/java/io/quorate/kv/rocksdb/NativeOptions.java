@@ -55,8 +55,8 @@ final class NativeOptions implements AutoCloseable {
     private static final long DELETIONS_MAX = 4_096;
 
     /**
-     * A file with this share of deletions is also compacted soon, however small it is: each
-     * deletion may free a large old value.
+     * A file in which this share of the entries are deletions is compacted soon, however small it
+     * is: each deletion may free a large old value.
      */
     private static final double DELETIONS_SHARE_MAX = 0.4;
 
@@ -125,12 +125,14 @@ final class NativeOptions implements AutoCloseable {
                         // families must lose the same writes, or they would not match the stored
                         // position.
                         .setAtomicFlush(true)
-                        // The store flushes when it closes, unless a write failed.
+                        // RocksDB need not flush at shutdown: the store does that itself when it
+                        // closes, unless a write failed.
                         .setAvoidFlushDuringShutdown(true)
                         // Synced data is never dropped silently: the database does not open if
                         // anything but a torn last record is damaged.
                         .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
-                        // A failed write is final until the store is opened again.
+                        // Do not resume automatically after a failed write: the error stays until
+                        // the store is opened again.
                         .setMaxBgErrorResumeCount(0)
                         // Handles a full disk: waits for free space, and then writes new files.
                         .setSstFileManager(space)

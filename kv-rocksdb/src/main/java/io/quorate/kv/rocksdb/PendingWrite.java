@@ -22,8 +22,9 @@ final class PendingWrite {
     private static final int SORTED_MIN = 16;
 
     /**
-     * The maximum number of spare column families that one write reserves in advance. A spare stays
-     * unused if the operation that would create the column family is rejected.
+     * The maximum number of spare RocksDB column families that one write creates in advance, for
+     * its operations that create a column family. A spare stays unused if such an operation is
+     * rejected.
      */
     private static final int RESERVED_MAX = 16;
 

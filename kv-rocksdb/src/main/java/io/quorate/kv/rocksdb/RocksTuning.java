@@ -121,7 +121,7 @@ record RocksTuning(
                 system instanceof UnixOperatingSystemMXBean unix
                         ? unix.getMaxFileDescriptorCount()
                         : 0;
-        // In a container, the JVM reports the container's limit.
+        // In a container, getTotalMemorySize returns the container's memory limit.
         return of(
                 settings,
                 logged,
@@ -164,9 +164,9 @@ record RocksTuning(
     }
 
     /**
-     * With the default settings, the block cache, the memtables and the backlog together stay
-     * within a quarter of {@code memoryBytes}, and the open files within a quarter of {@code
-     * filesMax}.
+     * Derives the tuning from {@code settings}. With the default settings, the block cache, the
+     * memtables and the backlog (writes held while the disk is full) together stay within a quarter
+     * of {@code memoryBytes}, and the open files within a quarter of {@code filesMax}.
      */
     static RocksTuning of(Settings settings, boolean logged, long memoryBytes, long filesMax) {
         SettingProblem.refuse(problems(settings));

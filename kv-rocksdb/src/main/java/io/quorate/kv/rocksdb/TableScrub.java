@@ -36,7 +36,7 @@ final class TableScrub {
         tables.get().keySet().forEach(this::check);
     }
 
-    /** Checks the next large file or several small ones, and returns their size. */
+    /** Verifies the next large table file or several small ones, and returns their total size. */
     long checkNext() {
         NavigableMap<String, Long> all = tables.get();
         if (!all.isEmpty() && all.subMap(last, false, end, true).isEmpty()) {
@@ -59,7 +59,7 @@ final class TableScrub {
         try {
             verify(Path.of(path));
         } catch (IOException e) {
-            // A compaction may have removed the file meanwhile.
+            // The failure is no damage if a compaction has removed the file meanwhile.
             if (tables.get().containsKey(path)) {
                 throw DamagedDatabaseException.unchecked(e);
             }

@@ -13,13 +13,15 @@ import io.quorate.kv.KvException;
  */
 public final class Work {
 
-    /** The limit with which a call begins. A query begins without a limit. */
+    /**
+     * The step limit with which a program call begins. A read-only query begins without a limit.
+     */
     public static final long CALL_STEPS_MAX = 1L << 29;
 
     private long steps;
     private long stepsMax = Long.MAX_VALUE;
 
-    /** Begins to count, without a limit. */
+    /** Creates a step counter that starts at 0 and has no limit. */
     public Work() {}
 
     /** The steps that were charged so far. */

@@ -41,7 +41,8 @@ final class ExpiredKeys {
 
     /**
      * Lets programs emit events for the expired keys that {@code draft} removes. Emitting them
-     * changes no state and is charged to no call, so a node without a listener can skip it.
+     * changes no state and counts toward no call's work limit, so a node on which nobody listens
+     * for these events can skip it without diverging.
      */
     void announce(long version, Draft draft, long groupMillis, Changes changes) {
         for (Map.Entry<String, List<Bytes>> expired : draft.expired().entrySet()) {

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A client column family as a program sees it.
+ * One of the clients' column families, as a program sees it.
  *
  * <p>Invariant: an expired key disappears only when it is deleted, so reads by clients, reads of
- * old versions and watches agree with programs. A call deletes the expired keys that it encounters;
- * a query still returns them.
+ * old versions and watches agree with programs. A program call, which can write, deletes the
+ * expired keys that it encounters; a read-only query still returns them.
  */
 record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits limits)
         implements Keyspace {

@@ -78,9 +78,9 @@ final class HistoryCursor {
     }
 
     /**
-     * One value for each key that the current version wrote: the new value of a deferred write, or
-     * else the previous value (see {@link HistoryPack.Version}). Empty if the version is not in a
-     * {@link HistoryPack}.
+     * One value for each key that the current version wrote: the key's new value if the write is
+     * deferred (kept only in the history so far), or else its previous value (see {@link
+     * HistoryPack.Version}). Empty if the version is not in a {@link HistoryPack}.
      */
     List<Bytes> images() {
         return versions.get(at).images();

@@ -37,7 +37,10 @@ final class HistoryPack {
             return size;
         }
 
-        /** Visits each before-image, with the key that it would have as a separate entry. */
+        /**
+         * Visits each before-image (the value that a key had before this version), with the store
+         * key that it would have if it were stored as a separate entry.
+         */
         void forEachImage(BiConsumer<Bytes, Bytes> visitor) {
             HistoryRecord.decode(record).forEachImage(number, images, visitor);
         }

@@ -55,9 +55,10 @@ final class Overlay {
     }
 
     /**
-     * Visits the entries of a range, and its removed keys. The visitor may make changes meanwhile.
+     * Visits the entries of a range with this overlay's changes applied. A key that the overlay
+     * removes is visited too, without a value. The visitor may make changes meanwhile.
      *
-     * @param stored visits the stored entries of the same range
+     * @param stored passes the stored entries of the same range to the visitor that it is given
      */
     void forEach(
             KeyRange range, boolean reverse, Consumer<Changes.Visitor> stored, Visitor visitor) {

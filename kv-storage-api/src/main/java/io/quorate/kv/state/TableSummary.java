@@ -31,8 +31,9 @@ record TableSummary(long size, long withDeadline, long nextDeadline) {
     }
 
     /**
-     * The summary after one key's deadline has changed. A key that does not exist has the deadline
-     * {@link Keyspace#NEVER}.
+     * The summary after one key was added, removed or given another deadline. {@code addedKeys} is
+     * the change in the number of keys. A key that does not exist has the deadline {@link
+     * Keyspace#NEVER}.
      */
     TableSummary changed(int addedKeys, long oldDeadline, long newDeadline) {
         long expiring =

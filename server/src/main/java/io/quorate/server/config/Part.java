@@ -33,7 +33,10 @@ public enum Part {
         return prefix + provider.name() + "." + setting;
     }
 
-    /** The settings of {@code provider}, from {@code values}, which must be complete. */
+    /**
+     * The settings of {@code provider} as text, by their keys without the config's prefix. They are
+     * taken from the config's {@code values}, which must contain all of them.
+     */
     Map<String, String> given(Provider provider, Map<String, String> values) {
         Map<String, String> given = new LinkedHashMap<>();
         for (Setting setting : provider.settings()) {

@@ -94,8 +94,8 @@ public final class Rebuild {
     }
 
     /**
-     * Checks that the log is intact. It also holds this node's votes, which a state fetched from
-     * another replica cannot restore.
+     * Checks that the log is intact. A rebuild cannot replace a damaged log: the log holds this
+     * node's votes, which a state fetched from another replica does not contain.
      */
     private static void requireIntactLog(NodeConfig config) {
         StorageProvider storages = Providers.storages().named(config.storage());
@@ -217,8 +217,9 @@ public final class Rebuild {
     }
 
     /**
-     * If this node is being rebuilt, arranges to delete the file with the received state once the
-     * started engine has taken a snapshot that includes that state.
+     * If this node's state is being rebuilt from another replica's, arranges to delete the file
+     * received from that replica once {@code engine} has taken a snapshot that includes the
+     * received state.
      */
     public void finishWith(StateMachine machine, ConsensusEngine engine) {
         if (machine instanceof RebuiltStateMachine rebuilt) {

@@ -92,7 +92,8 @@ final class SnapshotWatch implements NodeService, StatusPart {
             try {
                 bytes += store.size(family).bytes();
             } catch (KvException | ConsensusException | UncheckedIOException unknown) {
-                // The family was dropped meanwhile, or is damaged, which the scrub reports.
+                // Skip this column family: it was dropped meanwhile, or it is damaged, and then the
+                // scrub reports the damage.
             }
         }
         return bytes;

@@ -2,7 +2,10 @@ package io.quorate.server.disk;
 
 import java.io.IOException;
 
-/** The disk of a node, and the reserve file on it that reserves space. */
+/**
+ * The disk of a node, and its reserve file: a file that occupies space, so that deleting it frees
+ * that space when the disk is full.
+ */
 interface Volume {
 
     /** The size of the disk; 0 if it is unknown, or the node has no files yet. */
@@ -20,7 +23,7 @@ interface Volume {
     /** The size of the reserve file. */
     long reservedBytes() throws IOException;
 
-    /** Grows the reserve file. */
+    /** Grows the reserve file, which holds disk space back for later use, by {@code moreBytes}. */
     void reserve(long moreBytes) throws IOException;
 
     /** Deletes the reserve file, so that its space can be used. */

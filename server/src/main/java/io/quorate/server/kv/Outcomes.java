@@ -12,8 +12,9 @@ final class Outcomes {
     private Outcomes() {}
 
     /**
-     * Returns the outcome of a command in a session. If the session has recorded an error, throws
-     * that error.
+     * Returns the outcome of a command in a session. If the command was rejected and the session
+     * has recorded that as its outcome, throws the error instead. A rejection by the session itself
+     * (expired, or a wrong sequence number) is returned.
      */
     static KvOutcome inSession(KvOutcome outcome) {
         if (outcome instanceof KvOutcome.Rejected rejected

@@ -24,7 +24,10 @@ final class SharedReads {
     private static final int IN_FLIGHT_MAX = 4;
     private static final int WAITING_MAX = 100_000;
 
-    /** The most replies that are sent in one {@link Burst}. Each can be as large as a value. */
+    /**
+     * The most replies that are sent in one {@link Burst}. The limit bounds their memory, since
+     * each reply can be as large as a stored value.
+     */
     private static final int BURST_MAX = 16;
 
     private final Supplier<CompletionStage<ReadResult>> engine;

@@ -28,7 +28,8 @@ final class ConcernLog implements NodeService {
     private static final long PERIOD_MILLIS = 2_000;
 
     /**
-     * The minimum time between two warnings of one kind, for problems whose numbers keep changing.
+     * The minimum time between two warnings of one kind. Without it, a problem whose message
+     * contains changing numbers would be logged at every check.
      */
     private static final long REPEAT_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 

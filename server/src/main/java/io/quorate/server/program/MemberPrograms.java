@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
  * Decides which version of a program the members can run. Thread-safe.
  *
  * <p>A member has the programs that it last reported. If it has not reported, it is assumed to have
- * a program if the replicated state lists it as a member during an earlier call of that program. So
- * programs keep running while a minority is down.
+ * a program if, according to the replicated state, it was a member during an earlier call of that
+ * program. So programs can still be called while a minority is down.
  */
 @Singleton
 public final class MemberPrograms {
@@ -72,7 +72,7 @@ public final class MemberPrograms {
     /**
      * Whether calls may be proposed as a {@link LimitedCall}, which caps their steps and changes.
      * The first such call requires all members to be running, since a member that is down may
-     * restart with an older build.
+     * restart with an older build, which cannot apply the call.
      */
     boolean mayLimitCalls(List<NodeId> members) {
         return allHave(LimitedCall.ID, members)
@@ -111,8 +111,9 @@ public final class MemberPrograms {
 
     /**
      * Whether a program version may be called. A version that makes a downgrade impossible is not
-     * called for the first time while any member sets {@code kv.allow_downgrade}. Such a member is
-     * recognized by not announcing the {@link LimitedCall} feature.
+     * called for the first time while any member sets {@code kv.allow_downgrade}. A member with
+     * that setting does not announce the {@link LimitedCall} feature, so {@link #mayLimitCalls}
+     * serves as the test.
      */
     private boolean mayRun(ProgramId version, List<NodeId> members) {
         KvProgram program = own.all().get(version);
@@ -124,8 +125,8 @@ public final class MemberPrograms {
     }
 
     /**
-     * The versions of a program that any node has, newest first. Those older than the version that
-     * was called last are left out.
+     * The versions of program {@code name} that at least one node has, newest first. Those older
+     * than the version that its latest call used are left out.
      */
     private TreeSet<ProgramId> versions(String name) {
         TreeSet<ProgramId> versions = new TreeSet<>(Comparator.comparingInt(id -> -id.version()));
@@ -141,7 +142,10 @@ public final class MemberPrograms {
         return versions;
     }
 
-    /** Why there is no {@link #common} version, with advice. */
+    /**
+     * Explains why there is no version of program {@code name} that all {@code members} can run
+     * (see {@link #common}), and what to do about it.
+     */
     String problem(String name, List<NodeId> members) {
         TreeSet<ProgramId> versions = versions(name);
         if (versions.isEmpty()) {

@@ -32,7 +32,7 @@ public final class Footprint implements StatusPart {
 
     /**
      * The time between two counts of keys while a small store changes. It is short, because users
-     * notice every key in a small total, and counting few keys is cheap.
+     * notice when a small count is out of date, and counting few keys is cheap.
      */
     private static final long SMALL_COUNTED_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
@@ -108,7 +108,8 @@ public final class Footprint implements StatusPart {
                 return OptionalLong.of(Long.parseLong(kibibytes.strip()) << 10);
             }
         } catch (IOException | RuntimeException e) {
-            // Not Linux, or the file has another format.
+            // The resident size stays unknown: this is not Linux, or its status file in /proc has
+            // another format.
         }
         return OptionalLong.empty();
     }

@@ -6,8 +6,8 @@ import io.quorate.server.peer.v1.NodeInfo;
 import jakarta.inject.Singleton;
 
 /**
- * Whether this node had a concern at its last check. The node also sends that to its peers.
- * Thread-safe.
+ * Whether this node had a concern at its last health check. The node includes this flag in the
+ * information about itself that it sends to its peers. Thread-safe.
  */
 @Singleton
 public final class OwnHealth implements NodeInfoPart {

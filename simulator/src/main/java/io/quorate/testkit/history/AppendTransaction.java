@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** One transaction on lists. */
+/** One transaction of the list-append workload, which reads lists and appends values to them. */
 final class AppendTransaction {
 
     static final long OPEN = Long.MAX_VALUE;

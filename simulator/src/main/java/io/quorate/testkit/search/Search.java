@@ -16,14 +16,15 @@ import java.util.function.Supplier;
  * Visits every state that a small cluster can reach within some bounds, breadth first. So the first
  * schedule found that breaks a rule is a shortest one.
  *
- * <p>The cores are real, and so are the bytes that they write and send. A state of the cluster is
- * the state of each node with its disk, the messages in transit, the number of events of each kind,
- * and the facts that rules have recorded. States that are equal in all of these count as one.
+ * <p>It runs the real protocol cores, with the real encoding of what they write and send. A state
+ * of the cluster is the state of each node with its disk, the messages in transit, the number of
+ * events of each kind, and the facts that rules have recorded. States that are equal in all of
+ * these count as one.
  *
  * <p>Runs in one thread. The result is deterministic.
  *
  * @param <M> the protocol's messages
- * @param <V> the views that its rules check
+ * @param <V> the views of the nodes that the protocol's rules check
  */
 public final class Search<M, V> {
 
@@ -116,11 +117,11 @@ public final class Search<M, V> {
     }
 
     /**
-     * Runs the schedules that lead to some of the visited states again, each from its first step on
-     * live cores, and checks a {@link ClusterInvariant} after each step. Call it after {@link
-     * #run}.
+     * Replays the schedules that lead to a sample of the visited states, and checks a {@link
+     * ClusterInvariant} after each step. Each replay runs live protocol cores from the schedule's
+     * first step on. Call it after {@link #run}.
      *
-     * @param every replays the schedule of one state in this many
+     * @param every the sampling interval: one state in this many has its schedule replayed
      * @param cores creates the cores, which have to behave like those of the protocol
      * @param rules creates an instance of the invariant for each schedule
      * @return the number of schedules
@@ -218,8 +219,8 @@ public final class Search<M, V> {
     }
 
     /**
-     * Symmetry reduction: of the nodes that have had no event yet, only the first needs to be
-     * tried.
+     * Whether events need to be tried at {@code node}. This is symmetry reduction: the nodes that
+     * have had no event yet are interchangeable, so only the first of them needs to be tried.
      */
     private boolean mayMove(int[] state, int node) {
         return !symmetric || node == 0 || state[node - 1] != first[node - 1];
@@ -274,8 +275,8 @@ public final class Search<M, V> {
     }
 
     /**
-     * Tries an event with a disk that syncs at once and, within the bounds, with one that syncs
-     * later.
+     * Tries an event twice: with a disk that syncs at once and, if the search's bound on slow syncs
+     * allows it, with a disk that syncs later.
      */
     private void exploreEvent(int[] state, int path, int node, Action.Kind kind, int number) {
         NodeState<V> at = nodes.get(state[node]);

@@ -45,8 +45,8 @@ final class SimLanes implements Lanes {
 
     @Override
     public void apply(Runnable task) {
-        // A task that comes from the background lane is always a snapshot install, so it takes the
-        // extra time of an install.
+        // A task that the background lane submits is always the installation of a snapshot, so add
+        // the simulated duration of an installation.
         apply.submit(task, background.running ? process.node().installNanos() : 0);
     }
 
@@ -60,7 +60,7 @@ final class SimLanes implements Lanes {
         background.submit(task);
     }
 
-    /** The lane on which the write-ahead log writes and syncs. */
+    /** Runs a task on the lane on which the write-ahead log writes and syncs. */
     void disk(Runnable task) {
         disk.submit(task, process.node().syncDelayNanos());
     }

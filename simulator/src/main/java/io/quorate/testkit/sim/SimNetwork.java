@@ -83,7 +83,10 @@ final class SimNetwork {
         }
     }
 
-    /** Cuts one direction, or opens it again. */
+    /**
+     * Cuts the link from node {@code from} to node {@code to}, in that direction only, or restores
+     * it.
+     */
     void cut(int from, int to, boolean isCut) {
         cut[from * nodes + to] = isCut;
     }

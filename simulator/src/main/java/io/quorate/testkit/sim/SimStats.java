@@ -22,19 +22,19 @@ public final class SimStats {
         return seeds;
     }
 
-    /** The virtual time that passed in these worlds. */
+    /** The virtual time that passed in the simulated worlds that these statistics cover. */
     public long virtualNanos() {
         return virtualNanos;
     }
 
-    /** The real time that it took to run these worlds. */
+    /** The real time that it took to run the simulated worlds that these statistics cover. */
     public long realNanos() {
         return realNanos;
     }
 
     /**
-     * The processor time that it took to run these worlds, or the real time if the JVM cannot
-     * measure processor time.
+     * The processor time that it took to run the simulated worlds that these statistics cover, or
+     * the real time if the JVM cannot measure processor time.
      */
     public long cpuNanos() {
         return cpuNanos;

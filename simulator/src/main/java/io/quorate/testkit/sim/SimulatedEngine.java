@@ -11,18 +11,19 @@ import java.util.Optional;
 public interface SimulatedEngine extends Provider {
 
     /**
-     * The simulation for the world of a seed. The configuration of the nodes may differ between
-     * seeds, but the same arguments always give the same simulation.
+     * Creates the simulation for one seed. The configuration of the nodes may differ between seeds,
+     * but the same arguments always give the same simulation.
      *
      * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Invalid}
-     *     if the engine has no such quorum, or not with this number of nodes
+     *     if the engine does not support the kind of quorum in {@code request}, or does not support
+     *     it with the requested number of nodes
      */
     Simulation<?> simulation(long seed, SimRequest request);
 
     /**
-     * The engine with its usual settings, but an election timeout of 500 ms to 1 s and heartbeats
-     * of 50 ms, and no snapshots, to compare its speed with other engines. Empty if the engine
-     * cannot be compared.
+     * The engine as configured for comparing its speed with that of other engines: its usual
+     * settings, except for an election timeout of 500 ms to 1 s, heartbeats of 50 ms, and no
+     * snapshots. Empty if the engine cannot be compared.
      *
      * @param quorum the kind of quorum, as in the engine's configuration
      */

@@ -48,7 +48,7 @@ final class BatchReader {
         }
     }
 
-    /** The ping in the batch that was read last; 0 if it had none. */
+    /** The ID of the ping that the batch read last carried; 0 if it had none. */
     long ping() {
         return ping;
     }

@@ -131,7 +131,8 @@ final class SocketOutbound implements Outbound {
         } catch (IOException | ConsensusException e) {
             socket.fail(e);
         } catch (RuntimeException | Error e) {
-            // Also reached if no thread can be started; the next attempt may succeed.
+            // For example, the error thrown when no thread can be started. Fail only this
+            // connection attempt, since the next may succeed.
             socket.fail(e);
             if (!isClosed()) {
                 LOG.warn("the connection to node {} for {} failed", link.peer(), channel, e);

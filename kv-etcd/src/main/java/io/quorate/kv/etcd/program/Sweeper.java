@@ -73,8 +73,8 @@ final class Sweeper {
             head.swept = place;
             return false;
         }
-        // Charge for the up to four rows that sweeping an event changes. The event's value is only
-        // read, so only an eighth of its size is charged.
+        // Charge this run's work limit for the up to four rows that sweeping an event changes. The
+        // event's value is only read, so only an eighth of its size is charged.
         allowance.chargeRow();
         allowance.chargeChange(
                 event.entry().key(),

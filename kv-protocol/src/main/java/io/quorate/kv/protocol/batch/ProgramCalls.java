@@ -27,8 +27,8 @@ public final class ProgramCalls {
     private static final Duration SESSION_TIMEOUT = Duration.ofMinutes(10);
 
     /**
-     * How long {@link #settling} retries a write. It is shorter than the timeout of the session
-     * that deduplicates the write.
+     * How long an instance created by {@link #settling} retries a write whose outcome is unknown.
+     * It is shorter than the timeout of the session that deduplicates the write.
      */
     private static final Duration SETTLING_TIMEOUT = Duration.ofMinutes(4);
 
@@ -52,8 +52,8 @@ public final class ProgramCalls {
     }
 
     /**
-     * Creates an instance for replies that must not be lost: if a write may have taken effect, it
-     * is retried for 4 minutes.
+     * Creates an instance for callers that must learn a write's reply even across an outage: a
+     * write whose outcome is unknown is retried for 4 minutes.
      */
     public static ProgramCalls settling(KvService service, CallLoop loop) {
         return new ProgramCalls(service, loop, SETTLING_TIMEOUT);
@@ -139,8 +139,9 @@ public final class ProgramCalls {
     }
 
     /**
-     * Sends a write in the session. The request acknowledges all earlier sequence numbers, so that
-     * an earlier write that was given up cannot take effect after this write.
+     * Sends a write in the session. The request acknowledges all earlier sequence numbers, which
+     * makes the session reject them from then on. So an earlier write that was given up cannot take
+     * effect after this write.
      */
     private CompletionStage<ByteString> inSession(ProgramCall call) {
         sequence++;
