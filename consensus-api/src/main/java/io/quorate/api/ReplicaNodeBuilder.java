@@ -113,7 +113,10 @@ public final class ReplicaNodeBuilder {
         return this;
     }
 
-    /** Sets the limits that all groups share: memory, log size, threads and the silence timeout. */
+    /**
+     * Sets the limits that all groups share: memory, log size, threads, and the time after which a
+     * silent node counts as down.
+     */
     public ReplicaNodeBuilder limits(NodeLimits limits) {
         nodeLimits = limits;
         return this;
@@ -130,7 +133,7 @@ public final class ReplicaNodeBuilder {
 
     /**
      * Makes {@link #start} {@linkplain ReplicaNode#remove remove} these groups, without repairing
-     * them first. Use it once, if a group's records are damaged and no peer has them.
+     * them first. Use it for a single start, if a group's records are damaged and no peer has them.
      */
     public ReplicaNodeBuilder removeGroups(Set<Integer> groups) {
         removedGroups = Set.copyOf(groups);
@@ -138,8 +141,8 @@ public final class ReplicaNodeBuilder {
     }
 
     /**
-     * Starts the node, with all its groups closed. A damaged log is repaired first, as in {@link
-     * ReplicaBuilder#start}.
+     * Starts the node, without opening any of its groups. A damaged log is repaired first, as in
+     * {@link ReplicaBuilder#start}.
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if a name, a setting or an
      *     address is wrong, before anything is opened; otherwise with the error of the part that

@@ -46,7 +46,7 @@ final class TransferBeforeClose {
 
     /**
      * Filters out the peers whose link is disconnected. A peer that has just shut down still looks
-     * reachable by the time of its last message, but its connection is already gone.
+     * reachable, because its last message is recent, but its connection is already gone.
      */
     private static List<NodeId> connected(List<NodeId> peers, List<PeerLink> links) {
         return peers.stream()

@@ -66,7 +66,11 @@ final class Candidate {
     private int ticks;
     private int progressTick;
 
-    /** How long this node's own promise took to sync. The voters' disks are likely as slow. */
+    /**
+     * How many ticks this node's own promise took to sync. The timeout of phase 1 is extended by
+     * this time, up to a cap, since the other voters must sync their promises too, on disks that
+     * are likely as slow.
+     */
     private int syncTicks;
 
     /**
@@ -76,8 +80,8 @@ final class Candidate {
     private int fetchRetries;
 
     /**
-     * Where the next search for missing values starts. At the last search, no value below this slot
-     * was missing.
+     * The slot at which the next search starts for values that voters have reported, but that this
+     * node has not fetched yet. The last search found none below this slot.
      */
     private long searchFrom;
 
@@ -293,7 +297,10 @@ final class Candidate {
         fetchRetries++;
     }
 
-    /** The next values that have to be fetched, grouped by a node that has them. */
+    /**
+     * The next values that voters reported in their promises and that this node does not have yet,
+     * grouped by the node to fetch them from.
+     */
     Map<NodeId, List<Wanted>> missing(Acceptor acceptor) {
         Map<NodeId, List<Wanted>> missing = new TreeMap<>();
         int count = 0;
@@ -353,9 +360,10 @@ final class Candidate {
     }
 
     /**
-     * Whether the configuration reported in {@code slot} is proven not to be chosen, because a
-     * leader with a higher ballot has proposed in a higher slot. Had that leader found the
-     * configuration in phase 1, it would have proposed nothing above {@code slot}.
+     * Whether the configuration that voters reported in {@code slot} is proven not to be chosen,
+     * because a leader with a higher ballot has proposed in a higher slot. Had the configuration
+     * been chosen, that leader would have found it in phase 1, and would have proposed nothing
+     * above {@code slot}: a new configuration governs the later slots.
      */
     private boolean wasSkipped(long slot) {
         Best best = reported.get(slot);

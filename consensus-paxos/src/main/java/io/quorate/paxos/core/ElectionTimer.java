@@ -53,7 +53,7 @@ final class ElectionTimer {
         return probing != Ballot.NONE;
     }
 
-    /** The voters that have not granted the probe. */
+    /** The voters that have not granted this node's {@link Probe} (its pre-vote request). */
     List<NodeId> silent() {
         return probed.quorums().missing(probeGrants);
     }
@@ -84,8 +84,8 @@ final class ElectionTimer {
      */
     boolean onTick(Effects<PaxosMessage> effects) {
         if (!node.acceptor().isPromiseDurable()) {
-            // Postpone the election: the candidate is waiting for this node's promise to be synced,
-            // and a new ballot would wait for the same disk.
+            // Postpone the election: the candidate that this node has promised is waiting for that
+            // promise to be synced, and a ballot of this node's own would wait for the same disk.
             electionAt++;
         } else if (probing != Ballot.NONE) {
             if (clock.now() >= probeEndsAt) {

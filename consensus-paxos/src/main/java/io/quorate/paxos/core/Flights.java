@@ -86,9 +86,9 @@ final class Flights {
     }
 
     /**
-     * Returns the values that a voter has evidently missed, since it has replied to a newer
-     * message, up to {@code bytesMax}. Records them as resent after message {@code seq}; the caller
-     * must send them.
+     * Returns the values that a voter has evidently missed: it has not accepted them, although it
+     * has replied to a newer message. Returns up to {@code bytesMax} of them, and records them as
+     * resent after message {@code seq}; the caller must send them.
      */
     List<Item> missedBy(NodeId voter, Accepted reply, long seq, long now, long bytesMax) {
         long bit = quorums.bit(voter);
@@ -224,9 +224,11 @@ final class Flights {
     }
 
     /**
-     * Marks each proposal as chosen if this node has learned from other nodes that it is.
+     * Marks as chosen each proposal that this node has learned from other nodes to be chosen.
      *
-     * @return false if another value was chosen than this leader proposed: a later leader exists
+     * @return false if another value than this leader's proposal was chosen in one of its slots,
+     *     which means that a later leader exists; also false if such a slot was already trimmed
+     *     from the log
      */
     boolean learned(Acceptor acceptor) {
         for (long number = open.first(); number < open.end(); number++) {

@@ -32,7 +32,10 @@ final class LeasedReads {
         effects.endLeases();
     }
 
-    /** Releases a read if the lease is valid, and returns whether it is. */
+    /**
+     * Lets read {@code id} proceed if the leader's lease is valid, and returns whether the lease is
+     * valid.
+     */
     boolean release(long id, Effects<RaftMessage> effects) {
         long promised = promisedSequence();
         long sinceTick = lease.since(sequence -> sequence <= promised);

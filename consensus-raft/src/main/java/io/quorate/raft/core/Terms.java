@@ -79,8 +79,8 @@ final class Terms {
     }
 
     /**
-     * Writes the current state. Also called before older records are released, so that the state
-     * stays in the log.
+     * Writes the current term, vote and boot count to the log. Also called before older records are
+     * released for deletion, so that the log always contains this state.
      */
     void save(Effects<RaftMessage> effects) {
         check(

@@ -1,8 +1,8 @@
 package io.quorate.runtime.core;
 
 /**
- * The result of {@link io.quorate.runtime.ProtocolCore#idleTicksBeforeSleep} for a core that has no
- * work.
+ * Computes how many ticks a core without work stays awake before it may be put to sleep; see {@link
+ * io.quorate.runtime.ProtocolCore#idleTicksBeforeSleep}.
  */
 public final class IdleTicks {
     private IdleTicks() {}

@@ -69,11 +69,11 @@ public final class LeaderLease {
     }
 
     /**
-     * The tick at which the lease starts, at most one election timeout ago; -1 if there is no
-     * lease.
+     * The tick from which the current lease is measured, at most one election timeout ago; -1 if
+     * there is no lease.
      *
-     * @param promised tests whether a quorum of voters has acknowledged, with a promise, a message
-     *     with the given sequence number or a higher one
+     * @param promised tests whether a quorum of voters has acknowledged a message with the given
+     *     sequence number or a higher one, each promising not to support another leader
      */
     public long since(LongPredicate promised) {
         long oldest = Math.max(beganTick, newestTick - firstSequences.length + 1);

@@ -9,12 +9,16 @@ enum ChangePhase {
     /** The newest generation serves, and no earlier one is stored. */
     SERVING,
 
-    /** An earlier generation serves, to rebuild a state that a crash has rolled back. */
+    /**
+     * The engine of an earlier generation runs, to replay commands that the state machine lost in a
+     * crash.
+     */
     REPLAYING,
 
     /**
      * Step 3 of an engine change: {@link Seal.Close} has closed the old generation to commands, and
-     * the leader proposes {@link Seal.Open} or {@link Seal.Reopen}.
+     * the leader proposes either {@link Seal.Open}, which starts the next generation, or {@link
+     * Seal.Reopen}, which cancels the change.
      */
     SEALED,
 

@@ -40,8 +40,8 @@ public record EngineChange(
     }
 
     /**
-     * A copy of this change that is valid only in the given generation, which makes it safe to
-     * retry.
+     * A copy of this change that is valid only while the group is in the given generation. That
+     * makes it safe to retry: it cannot change the engine a second time.
      */
     public EngineChange from(int generation) {
         return new EngineChange(engine, settings, without, OptionalInt.of(generation));

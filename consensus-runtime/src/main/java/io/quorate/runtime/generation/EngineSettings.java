@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 final class EngineSettings {
 
     /**
-     * The key of the election priority. Each node keeps its own value: if a priority of 0 were
-     * copied to all nodes, none would ever lead again.
+     * The key of the election priority setting. It is never shared between nodes: a node with
+     * priority 0 does not lead, so copying that value to all nodes would leave the group without a
+     * leader forever.
      */
     static final String PRIORITY = "priority";
 

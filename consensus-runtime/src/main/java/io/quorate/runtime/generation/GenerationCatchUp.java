@@ -152,8 +152,8 @@ final class GenerationCatchUp {
     }
 
     /**
-     * Starts a snapshot if the membership has changed, because a joining node finds its peers in
-     * the snapshot.
+     * Starts a snapshot if the membership has changed since the stored one was taken, because a
+     * node that joins this generation from a snapshot learns the members from it.
      *
      * @return whether the stored snapshot already has the current members
      */

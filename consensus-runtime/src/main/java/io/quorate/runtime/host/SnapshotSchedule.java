@@ -14,9 +14,9 @@ final class SnapshotSchedule {
     private static final long LARGE_LOG_BYTES = 512 << 20;
 
     /**
-     * How long the log must stay unchanged before writes count as paused, which makes a snapshot
-     * due earlier. With a shorter time, the next client would likely arrive just as all nodes take
-     * snapshots.
+     * How long the log must stay unchanged before writes count as paused. During a pause, less log
+     * growth suffices to make a snapshot due. After a shorter time, clients would be likely to
+     * resume writing just as all nodes take snapshots.
      */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -26,7 +26,7 @@ final class SnapshotSchedule {
     private long grownNanos;
     private boolean paused;
 
-    /** Updates the total size of all records so far. */
+    /** Records the total size of all log records written so far. */
     void logIs(long bytes) {
         paused &= bytes == logBytes;
         logBytes = bytes;

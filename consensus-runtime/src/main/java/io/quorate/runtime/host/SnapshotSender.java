@@ -37,8 +37,8 @@ final class SnapshotSender<M> {
     private static final int CHUNK_BYTES_MAX = 256 << 10;
 
     /**
-     * The timeout of a transfer once the peer has requested the last window. It is long because
-     * peers that run older releases send nothing while they install the snapshot.
+     * The timeout of a transfer once the peer has requested the last bytes of the snapshot. It is
+     * long because peers that run older releases send nothing while they install the snapshot.
      */
     static final long INSTALL_NANOS = 60 * TransferTimer.TIMEOUT_NANOS;
 
@@ -139,10 +139,10 @@ final class SnapshotSender<M> {
     }
 
     /**
-     * Sends or repeats the offer, at most once per retry interval. It is repeated throughout the
-     * transfer, so that the peer's core knows that the transfer is still running. The interval also
-     * applies from one transfer to the next, so a peer that cannot accept a snapshot is not flooded
-     * with offers.
+     * Offers the snapshot to the peer, at most once per retry interval. The offer is repeated
+     * throughout the transfer, so that the peer's core knows that the transfer is still running.
+     * The interval also applies from one transfer to the next, so a peer that cannot accept a
+     * snapshot is not flooded with offers.
      */
     private void offerIfDue(NodeId to, Outgoing outgoing) {
 
@@ -208,8 +208,9 @@ final class SnapshotSender<M> {
     }
 
     /**
-     * Called when a new snapshot replaces the current one. That cancels any export of the replaced
-     * checkpoint as a stream.
+     * Called when a new snapshot replaces the current one, which cancels any export of the old
+     * checkpoint as a stream. If a transfer was waiting for that export, further snapshots are
+     * postponed for {@link #RESTART_NANOS}.
      */
     void onReplaced() {
         if (isAwaitingExport()) {
@@ -327,8 +328,8 @@ final class SnapshotSender<M> {
         transfers.forEach(
                 (to, outgoing) -> {
                     boolean isReplaced = outgoing.stream == null && !isCurrent(outgoing.snapshot);
-                    // After the timeout, the peer does not count as fetching: if it were, it would
-                    // have repeated its request long before.
+                    // A peer that has been silent for the whole timeout does not count as fetching:
+                    // a fetching peer would have repeated its request long before.
                     outgoing.fetching &= !outgoing.timer.isTimedOut(now);
                     if (isReplaced || outgoing.isTimedOut(now, mayHaveOldPeers)) {
                         over.put(to, outgoing);

@@ -111,8 +111,8 @@ final class WorkerPool implements Executor {
     }
 
     /**
-     * Drops all later tasks, and waits until the deadline for the threads to finish the queued
-     * ones.
+     * Drops all tasks that are submitted from now on, and waits until the deadline for the threads
+     * to finish the queued ones.
      */
     synchronized void close(long deadlineNanos) throws InterruptedException {
         isClosed = true;

@@ -12,10 +12,10 @@ import java.time.Duration;
 @Deprecated
 public final class Upkeep implements AutoCloseable {
 
-    /** See {@link Scrubber.Owner}. */
+    /** The former name of {@link Scrubber.Owner}: callbacks to the node that runs the scrub. */
     public interface Owner extends Scrubber.Owner {}
 
-    /** See {@link Scrubber.Pace}. */
+    /** The former name of {@link Scrubber.Pace}: how fast the scrub runs. */
     public record Pace(Duration tick, double share) {}
 
     private final Scrubber scrubber;

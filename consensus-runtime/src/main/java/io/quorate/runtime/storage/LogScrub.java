@@ -60,7 +60,8 @@ final class LogScrub {
     private void checkNames(Manifest listed) throws IOException {
         Set<String> names = new HashSet<>(disk.list());
         checkExists(names, SyncedMark.NAME);
-        // Segments may have been released while the names were read.
+        // Read the manifest again: the oldest segments may have been deleted on purpose while the
+        // directory was listed, and must not be reported as missing.
         for (long n = manifest.get().firstSegment(); n <= listed.lastSegment(); n++) {
             checkExists(names, WalFormat.segmentName(n));
         }

@@ -29,7 +29,8 @@ import java.util.function.Predicate;
 final class RedundantFiles implements Redundancy {
 
     /**
-     * In a log whose format is not known yet, a record up to this size serves as its own outline.
+     * In a log whose format is not known yet, a record up to this size is copied whole as its
+     * outline (normally the record without its commands). A larger record gets an empty outline.
      */
     private static final int VERBATIM_BYTES_MAX = 64;
 
@@ -47,7 +48,8 @@ final class RedundantFiles implements Redundancy {
     private final NavigableMap<Long, Long> ends = new ConcurrentSkipListMap<>();
 
     /**
-     * The format of each log, by log number; in a shared storage, by {@link SharedStorage#kindOf}.
+     * The format of each log, by log number. In a storage that many groups share, the key is
+     * instead the part of that number that identifies the engine ({@link SharedStorage#kindOf}).
      */
     private volatile SortedMap<Integer, LogFormat> formats = new TreeMap<>();
 

@@ -115,7 +115,8 @@ final class HostResolver extends NameResolver {
         InetSocketAddress unresolved = InetSocketAddress.createUnresolved(node.host(), node.port());
         List<EquivalentAddressGroup> addresses = new ArrayList<>();
         try {
-            // Skip the proxy detector if the name is not a valid URI host: it would log a warning.
+            // The proxy detector logs a warning for a name that is not a valid URI host, so skip
+            // the detector for such a name.
             boolean isForProxies = getServiceAuthority().equals(node.toString());
             @Nullable ProxiedSocketAddress proxied =
                     isForProxies ? args.getProxyDetector().proxyFor(unresolved) : null;

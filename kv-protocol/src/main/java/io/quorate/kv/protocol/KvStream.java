@@ -13,7 +13,7 @@ public interface KvStream {
                 public void cancel() {}
             };
 
-    /** Requests one more reply. */
+    /** Asks the sender for one more reply. */
     void wake();
 
     /** Cancels the stream. */

@@ -44,7 +44,10 @@ public interface Keyspace {
      */
     void scan(Bytes first, Predicate<Item> visitor);
 
-    /** As {@link #scan(Bytes, Predicate)}, with an end and a direction. */
+    /**
+     * Visits keys as {@link #scan(Bytes, Predicate)} does, but within the bounds and in the
+     * direction that {@code scan} gives.
+     */
     default void scan(Scan scan, Predicate<Item> visitor) {
         if (!scan.isBackward()) {
             scan(scan.first(), item -> scan.includes(item.key()) && visitor.test(item));

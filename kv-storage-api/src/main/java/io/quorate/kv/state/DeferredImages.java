@@ -38,7 +38,8 @@ final class DeferredImages {
     }
 
     /**
-     * Emits the images whose keys are below {@code limit}, or all remaining ones if it is absent.
+     * Passes to {@code target} the before-images (replaced values) whose keys are below {@code
+     * limit}, or all remaining ones if {@code limit} is absent.
      */
     void emitBelow(Optional<Bytes> limit, KvContents.Visitor target) throws IOException {
         while (hasNext()

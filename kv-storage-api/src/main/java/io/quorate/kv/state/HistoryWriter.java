@@ -122,8 +122,8 @@ final class HistoryWriter {
     }
 
     /**
-     * The approximate size of a version in bytes: that of its keys and ranges, plus the images that
-     * are actually stored.
+     * The approximate size of a version in bytes: that of its keys and ranges, plus that of the
+     * images (the old or new values of its keys) that are actually stored.
      */
     private static long weight(HistoryRecord record, List<Bytes> images) {
         long weight = record.weight() - record.imageBytes();

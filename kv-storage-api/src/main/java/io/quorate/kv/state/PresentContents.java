@@ -55,14 +55,15 @@ record PresentContents(KvContents unpacked, HeldState held) implements KvContent
         private final Visitor target;
 
         /**
-         * Merges the deferred values into the current column family; null unless it is a client
-         * column family.
+         * Merges the values of deferred writes (those stored only in the history so far) into the
+         * column family that is being visited; null unless that is a client column family.
          */
         private @Nullable WindowMerge values;
 
         /**
-         * Inserts the before-images of deferred writes; null unless the current column family is
-         * the hidden one, {@link Layout#FAMILY}.
+         * Supplies the before-images (replaced values) of deferred writes, which are merged into
+         * the hidden column family, {@link Layout#FAMILY}; null while any other column family is
+         * visited.
          */
         private @Nullable DeferredImages images;
 

@@ -17,7 +17,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** One run of a program, as a call or as a query. Its changes stay in the draft. */
+/**
+ * One run of a program, as a call or as a query. Its changes are only collected in {@code draft},
+ * where they can still be discarded.
+ */
 record ProgramRun(
         KvProgram program,
         Draft draft,
@@ -55,8 +58,8 @@ record ProgramRun(
             outcome = new KvOutcome.Rejected(e.error());
         } catch (Exception e) {
             LOG.log(System.Logger.Level.WARNING, "program '" + program.name() + "' failed", e);
-            // Sessions store this text, so it omits the exception's message, which can differ
-            // between JVMs.
+            // Sessions store this text in the replicated state, so it must be the same on all
+            // replicas. It omits the exception's message, which can differ between JVMs.
             outcome =
                     new KvOutcome.Rejected(
                             new KvError.Invalid(

@@ -82,13 +82,14 @@ public final class VersionedStore {
     }
 
     /**
-     * Opens the state with a custom window, which must be the same on every replica at all times.
+     * Opens the state with custom limits for its history, which must be the same on every replica
+     * at all times.
      */
     public VersionedStore(KvStore store, KeptWindow window) {
         this(store, window, Programs.onClassPath());
     }
 
-    /** Opens the state with a custom window and the given programs. */
+    /** Opens the state with custom limits for its history, and with the given programs. */
     public VersionedStore(KvStore store, KeptWindow window, Programs available) {
         this.store = store;
         this.writer = new StateWriter(store, window, available);
@@ -96,7 +97,7 @@ public final class VersionedStore {
         this.programs = writer.programs();
     }
 
-    /** The programs and deadlines. */
+    /** The part of the state that concerns programs, and the deadlines at which keys expire. */
     public ProgramState programs() {
         return programs;
     }
@@ -143,7 +144,8 @@ public final class VersionedStore {
     }
 
     /**
-     * The number of unreadable versions that are still stored. Each command deletes a few of them.
+     * The number of versions that are too old to be read, but are still stored. Each command
+     * deletes a few of them.
      */
     public int outdated() {
         return writer.outdated();
@@ -189,7 +191,10 @@ public final class VersionedStore {
         }
     }
 
-    /** As {@link KvStore#skipTo}. */
+    /**
+     * Advances {@link #appliedPosition} over positions that have no commands; see {@link
+     * KvStore#skipTo}.
+     */
     public void skipTo(long position) {
         store.skipTo(position);
     }
@@ -237,9 +242,10 @@ public final class VersionedStore {
     }
 
     /**
-     * Pins a version that was applied; empty if this kind of store does not support it.
+     * Pins the state at a version that was applied, for later queries; empty if this kind of store
+     * cannot pin states.
      *
-     * @param readers runs its queries
+     * @param readers runs the queries of the pinned version
      */
     public Optional<HeldVersion> hold(long version, Executor readers) {
         return queries.hold(version, readers);
@@ -284,17 +290,23 @@ public final class VersionedStore {
         return store.digest();
     }
 
-    /** As {@link KvStore#snapshot}; contains everything that outcomes depend on. */
+    /**
+     * The current state, to be written as a snapshot; see {@link KvStore#snapshot}. It contains
+     * everything that the outcomes of later commands depend on.
+     */
     public StateSnapshot snapshot() {
         return store.snapshot();
     }
 
-    /** As {@link KvStore#view}; contains everything that outcomes depend on. */
+    /**
+     * The current state, for reading only, as {@link KvStore#view} returns it. It contains
+     * everything that the outcomes of later commands depend on.
+     */
     public StateSnapshot view() {
         return store.view();
     }
 
-    /** As {@link KvStore#restore}. */
+    /** Replaces the complete state by a snapshot, as {@link KvStore#restore} does. */
     public void restore(long position, InputStream in) throws IOException {
         writer.restore(position, in);
         programs.events().reportGap(position);

@@ -56,8 +56,8 @@ final class ConfigPaths {
     /**
      * Resolves {@code server.data_dir}.
      *
-     * @throws IllegalArgumentException if it may hold the data of another cluster; the message
-     *     continues a sentence that begins with the key
+     * @throws IllegalArgumentException if the directory may hold the data of another cluster; the
+     *     message is worded to follow the setting's name
      */
     String data(String given) {
         Path normal = resolve(given);
@@ -73,8 +73,8 @@ final class ConfigPaths {
     }
 
     /**
-     * Resolves the path in a setting other than {@code server.data_dir}. Its name may contain
-     * {@code {node}} for a node's ID.
+     * Resolves the path in a setting other than {@code server.data_dir}. The file's name may
+     * contain {@code {node}} for a node's ID.
      */
     String file(String key, String given) {
         Path normal = resolve(given);

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigReader {
 
     /**
-     * A comment that turns off the search for relative paths in the working directory; see {@link
-     * LegacyPaths}.
+     * A comment line for config files. In a file that has it, relative paths are never looked up in
+     * the working directory, as they may be for old configs; see {@link LegacyPaths}.
      */
     public static final String RELATIVE_PATHS = "# Paths are relative to this file";
 
@@ -65,9 +65,11 @@ public final class ConfigReader {
     }
 
     /**
-     * Reads a config in two passes. The file is read only once, since it may be a pipe.
+     * Reads a config in two passes, where the result of the first can add overrides for the second.
+     * The file is read only once, since it may be a pipe.
      *
-     * @param moreSets returns additional {@code sets}, given the config of the first pass
+     * @param moreSets given the config of the first pass, returns further overrides in the form of
+     *     {@code sets}
      */
     public Config read(
             @Nullable Path file,
@@ -292,8 +294,9 @@ public final class ConfigReader {
 
         /**
          * Checks the listen address in the setting {@code key}. If that is not set, the node
-         * listens at the address under {@code addressKey} in its member table; {@code addressKey}
-         * is then added to {@code loopbackOnly}, unless {@code mayExpose}.
+         * listens at the address under {@code addressKey} in its member table. Unless {@code
+         * mayExpose}, that must be a loopback address, so {@code addressKey} is added to {@code
+         * loopbackOnly}, the keys to check for that.
          */
         private void checkListen(
                 String key, String addressKey, boolean mayExpose, Set<String> loopbackOnly) {

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The dialect that lists only client addresses, in {@code deployment.replica_endpoints}. A
- * replica's number is its index in that list, and its peer port is derived from its client port.
+ * The config dialect of another program that lists only client addresses, in {@code
+ * deployment.replica_endpoints}. A replica's number is its index in that list, and its peer port is
+ * derived from its client port.
  */
 final class ReplicaEndpoints implements Form {
 

@@ -54,7 +54,10 @@ final class DivergenceCheck {
         this.peers = peers;
     }
 
-    /** Compares the unsettled positions, and returns the first at which this replica differs. */
+    /**
+     * Compares this replica's digests with its peers' at the positions that have no result yet, and
+     * returns the first position at which this replica has diverged.
+     */
     Optional<ConsensusError.Diverged> run() {
         for (Map.Entry<Long, Bytes> digest : own.get().tailMap(settled + 1).entrySet()) {
             Optional<ConsensusError.Diverged> diverged =

@@ -44,7 +44,8 @@ public final class StateReceiver implements AutoCloseable {
     }
 
     /**
-     * Writes the remaining chunks, and returns their position; empty if there was none.
+     * Writes the remaining chunks to {@code out}. Returns the log position of the state that they
+     * belong to; empty if no chunk remained.
      *
      * @throws KvFailure as {@link #next} does
      */

@@ -20,7 +20,7 @@ public final class Node implements AutoCloseable {
     /** The only group of a key-value server. */
     public static final int GROUP = ReservedGroups.SERVER_STATE;
 
-    /** The parts that the owner of a node can reach. */
+    /** The components of the node that the methods of this class delegate to. */
     @Singleton
     record Parts(
             Shutdown shutdown,
@@ -42,11 +42,11 @@ public final class Node implements AutoCloseable {
 
     /**
      * Starts a node. If its files are damaged, it repairs them first, which may wait for peers. If
-     * a part cannot start, the parts already started are closed.
+     * one of the node's components cannot start, those already started are closed.
      *
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Diverged} if its state
      *     has diverged from that of its peers, and was not rebuilt since
-     * @throws RuntimeException as the part threw it
+     * @throws RuntimeException the exception of the component that could not start
      */
     public static Node start(NodeConfig config) {
         NodeParts parts = new NodeParts(config);

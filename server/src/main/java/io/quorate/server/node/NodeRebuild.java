@@ -11,7 +11,10 @@ public final class NodeRebuild {
 
     private NodeRebuild() {}
 
-    /** See {@link NodeRepair#rebuild}. */
+    /**
+     * Fetches another member's state for the stopped node, and sets the node's old state aside.
+     * Returns the position of the new state. See {@link NodeRepair#rebuild}.
+     */
     public static long prepare(NodeConfig config) {
         return new NodeRepair(config, new NodeParts(config)).rebuild();
     }

@@ -29,8 +29,8 @@ final class OperatorCommands {
 
     /**
      * Matches the command line of a node whose only options are its config and ID. If this node was
-     * started with further options, the page offers no start command: a node restarted without them
-     * may find an empty folder and lose its vote.
+     * started with further options, the cluster page offers no start command: a node restarted
+     * without those options may use another, empty data folder, and so lose its vote.
      */
     private static final Pattern SERVE =
             Pattern.compile(

@@ -26,8 +26,8 @@ final class DamageMark {
     }
 
     /**
-     * Writes the marker if the error is damage. A failure is only logged, since no repair depends
-     * on the marker.
+     * Writes the marker file if {@code error} reports a damaged file. A failure to write it is only
+     * logged, since no repair depends on the marker.
      */
     void set(ConsensusError error) {
         if (error instanceof ConsensusError.Corrupt damage) {

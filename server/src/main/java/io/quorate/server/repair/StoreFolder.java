@@ -46,7 +46,10 @@ public final class StoreFolder {
         }
     }
 
-    /** Throws {@link ConsensusError.Corrupt} if the store was {@link #mark marked}, and is gone. */
+    /**
+     * Throws {@link ConsensusError.Corrupt} if the store is gone, although {@link #mark} has
+     * recorded that it existed.
+     */
     void requireNotLost() {
         if (Files.exists(marker) && !hasDatabase()) {
             throw new ConsensusError.Corrupt(

@@ -39,7 +39,8 @@ final class Rules<M, V> {
     }
 
     /**
-     * Checks a step of a node, and returns the ID of the set of facts after it.
+     * Checks a step of a node against the rules. Returns the ID of the {@link Facts} that the rules
+     * have recorded after that step; {@code before} is the ID of those before it.
      *
      * @throws RuleBroken if the step breaks a rule
      */

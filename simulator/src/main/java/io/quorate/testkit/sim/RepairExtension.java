@@ -47,7 +47,7 @@ interface RepairExtension {
         return false;
     }
 
-    /** The node has refused to start with its damaged disk. */
+    /** Called when the node refuses to start because its disk is damaged. */
     default void onRefused(SimNode node, String why) {
         node.lose(why);
     }
@@ -72,7 +72,10 @@ interface RepairExtension {
         throw new IllegalStateException("this world has no repair");
     }
 
-    /** The position for which the repair waits for a peer; 0 if it does not wait. */
+    /**
+     * The lowest position that a peer's snapshot must have to supply the data that the repair of
+     * {@code process} is waiting for; 0 if the repair is not waiting.
+     */
     default long awaitedPosition(SimProcess process) {
         return 0;
     }

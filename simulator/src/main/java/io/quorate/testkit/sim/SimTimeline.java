@@ -29,7 +29,7 @@ final class SimTimeline {
         at(now + Math.max(0, delayNanos), task);
     }
 
-    /** A time in the past counts as now. */
+    /** Schedules {@code task} at {@code time}. A time in the past counts as now. */
     void at(long time, Runnable task) {
         if (size == times.length) {
             times = Arrays.copyOf(times, size * 2);

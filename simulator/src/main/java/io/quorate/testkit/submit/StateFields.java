@@ -157,7 +157,8 @@ record StateFields(SortedMap<String, String> byName) {
     }
 
     private static String textOfObject(Object value, Set<Object> path) {
-        // Protobuf's messages cache their size and hash in fields.
+        // Describe a Protobuf message by its toString(): its fields include a cached size and hash,
+        // which may differ between equal messages.
         if (isProtobuf(value.getClass())) {
             return String.valueOf(value);
         }

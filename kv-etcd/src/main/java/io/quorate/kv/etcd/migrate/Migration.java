@@ -11,7 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Fills the cluster with a {@link Copy} of the source, or leaves it empty. */
+/**
+ * Fills the cluster with a {@link Copy} of the source etcd cluster. If the source fails or the
+ * cluster refuses the copy, the cluster is left empty.
+ */
 final class Migration {
 
     /**

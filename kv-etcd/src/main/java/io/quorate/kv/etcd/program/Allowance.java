@@ -54,8 +54,8 @@ final class Allowance {
     }
 
     /**
-     * How many rows a deletion collects before it deletes them. Rows must not change while they are
-     * being scanned.
+     * How many rows a deletion collects in one scan before it deletes them. It cannot delete them
+     * as it goes, since rows must not change while they are being scanned.
      */
     int groupRows() {
         return scale;

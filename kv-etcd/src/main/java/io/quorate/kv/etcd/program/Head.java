@@ -59,7 +59,10 @@ final class Head {
 
     long firstDeadlineLease;
 
-    /** When the last outage ended. */
+    /**
+     * When the cluster's last outage ended, which is when the latest grace period for renewing
+     * leases began.
+     */
     long recoveredMillis;
 
     /**
@@ -71,7 +74,7 @@ final class Head {
     /** The time at which the program has asked for {@link EtcdProgram#wake} to run. */
     long wakeMillis = Keyspace.NEVER;
 
-    /** The token of the import in progress; 0 for none. */
+    /** The ID of the import in progress, which its requests must carry; 0 if there is no import. */
     long importToken;
 
     private Bytes stored;

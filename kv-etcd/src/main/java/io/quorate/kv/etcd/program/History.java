@@ -27,8 +27,8 @@ final class History {
     /** Receives each row of the table {@code keys}, and returns whether to continue. */
     interface Visitor {
         /**
-         * Visits one key. The row is empty if the key did not exist at the place that is being
-         * read.
+         * Visits one key. {@code row} is empty if the key did not exist at the point in the history
+         * that is being read.
          */
         boolean visit(Bytes key, Optional<KeyRow> row);
     }
@@ -99,8 +99,8 @@ final class History {
     }
 
     /**
-     * Whether the row that this entry replaces is kept in {@code past}. That is always true for a
-     * deletion, whose version is 0.
+     * Whether the row that {@code replacement} replaces is kept in the table {@code past}. That is
+     * always true for a deletion, whose etcd version (the key's write count) is 0.
      */
     private static boolean isInPast(Entry replacement) {
         return replacement.version() % VERSIONS_PER_PAST_ROW == 0;
@@ -137,7 +137,10 @@ final class History {
         add(new Entry(key, 0, head.next().revision(), 0, 0, Bytes.EMPTY), Optional.of(previous));
     }
 
-    /** Stores an event in the entry's {@code modRevision}, with the next event number. */
+    /**
+     * Stores the change to {@code entry} as the next event of the revision {@code
+     * entry.modRevision()}.
+     */
     void add(Entry entry, Optional<KeyRow> previous) {
         Bytes key = entry.key();
         int valueBytes = entry.value().size();
