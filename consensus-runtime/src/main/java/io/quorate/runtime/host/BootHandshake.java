@@ -309,9 +309,7 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Allows a node with newly created storage to send, once half of the members have acknowledged
-     * it. If the node had other storage before, at least one of these members remembers that
-     * storage, and the loss is detected.
+     * Allows a node with newly created storage to send, once it and the peers that have acknowledged it are a majority of the initial members. If any of these peers remembers an earlier storage of this node, the loss is detected first.
      */
     private void checkEstablished() {
         if (!boots.isEstablished() && knownTo.size() >= initialSize / 2) {
