@@ -43,7 +43,7 @@ final class FastForward<M> {
     /**
      * Whether an immediate election was requested and may still start. It may start only while the
      * core has received no message: a core that has heard from a leader may have promised not to
-     * campaign during that leader's lease.
+     * help elect another one during that leader's lease.
      */
     boolean isCampaignRequested() {
         return isCampaignRequested && !hasReceivedMessage;

@@ -63,8 +63,8 @@ public interface GroupHost extends EngineHost {
     boolean isPreferred(List<NodeId> voters);
 
     /**
-     * Whether the group has never received a message on this node. If so, this replica cannot have
-     * promised a leader not to campaign during that leader's lease.
+     * Whether the group has never received a message on this node. If so, no leader's lease depends
+     * on this replica: it cannot have promised a leader not to help elect another one.
      */
     boolean isNew();
 }

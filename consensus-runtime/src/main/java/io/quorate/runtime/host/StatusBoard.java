@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 /**
  * Publishes a replica's health, status, explanation and events. Written on the loop lane, and read
  * by any thread. The core's status is polled at most once a millisecond, except after a batch of
- * the core's inputs that contains a tick or produces an event.
+ * the core's inputs that contains a tick or produces an event, and while the replica is asleep.
  */
 final class StatusBoard {
 

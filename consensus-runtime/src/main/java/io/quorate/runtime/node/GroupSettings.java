@@ -43,8 +43,8 @@ final class GroupSettings {
     private final Engines engines;
 
     /**
-     * Caches validated settings, so that groups that were created with the same engine, settings
-     * and members share one object.
+     * Caches validated settings, so that groups with an equal {@link Founding} (engine, settings
+     * and members) share one object.
      */
     private final Map<Founding, Settings> known = new ConcurrentHashMap<>();
 

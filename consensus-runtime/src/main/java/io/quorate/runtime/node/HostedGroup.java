@@ -203,8 +203,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
         }
 
         /**
-         * Wakes the replica when its group sends a submitted command or its outcome. A sleeping
-         * replica would notice too late that its leader is down.
+         * Wakes the replica when its group sends a submitted command, its outcome, or a clock
+         * reading. A sleeping replica would notice too late that its leader is down.
          */
         @Override
         public void onSubmit() {

@@ -93,7 +93,7 @@ final class LeaderBalancer {
 
     /**
      * The groups whose state machine on this node is too far behind to lead, as reported in {@link
-     * NodeMessage.Heartbeat#lagging}.
+     * NodeMessage.Heartbeat#lagging}; at most {@link #LAGGING_MAX} of them.
      */
     List<Integer> lagging() {
         return lagging.stream().limit(LAGGING_MAX).toList();

@@ -74,8 +74,8 @@ sealed interface NodeMessage {
      * Asks a group's leader to make the sender a learner. The ID pairs the response with this
      * request.
      *
-     * @param stored identifies the life of the group from which the sender has a stored replica;
-     *     {@link Lineage#NONE} if it has no replica
+     * @param stored the lineage of the replica that the sender already stores under this group
+     *     number; {@link Lineage#NONE} if it has no replica
      */
     record Join(int group, long id, Lineage stored, Member learner) implements NodeMessage {
         @Override

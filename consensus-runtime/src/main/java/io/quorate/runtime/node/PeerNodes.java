@@ -26,7 +26,8 @@ final class PeerNodes {
 
     /**
      * For each node, its addresses, oldest first. Each address has a reference count: how many
-     * member lists (the configured one, and those of the open groups) contain it. Guarded by this.
+     * member lists contain it. The lists come from the configuration, the open groups, and pending
+     * {@link MemberRequests} and snapshot repairs. Guarded by this.
      */
     private final Map<NodeId, LinkedHashMap<String, Integer>> addresses = new TreeMap<>();
 

@@ -191,9 +191,9 @@ final class PeerSearch<P extends Missing> {
     }
 
     /**
-     * Ends the back-off of all searches for missing commands. A request to a peer lists only the
-     * first few of them, so after any progress the next request may list commands that no peer has
-     * searched for yet.
+     * Ends the back-off of all searches for missing commands. A request to a peer lists only a
+     * limited number of them, lowest positions first, so after any progress the next request may
+     * list commands that no peer has searched for yet.
      */
     private void resetBackoffs() {
         cursors.values().forEach(cursor -> cursor.backoffNanos = 0);

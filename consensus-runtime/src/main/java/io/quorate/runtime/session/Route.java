@@ -90,8 +90,10 @@ final class Route {
     }
 
     /**
-     * Explains why a command timed out: returns {@code refusal}, the reason for which it was last
-     * refused, or if that is empty, a description of the engine's state.
+     * Explains why a command timed out: says so if this node is not a member of the group.
+     * Otherwise returns {@code refusal}, or a description of the engine's state if that is empty.
+     * The refusal is usually the latest one that the {@link Submitter} got, for any of its
+     * commands.
      */
     String explain(String refusal) {
         if (!engine.status().membership().contains(self)) {

@@ -17,8 +17,9 @@ import java.util.Map;
 
 /**
  * Sends and receives the commands that are forwarded to the leader, their outcomes, and clock
- * readings, under the reserved group number {@link ReservedGroups#SUBMIT}. The items that a thread
- * sends to a peer during one {@link Burst} travel in one envelope. Thread-safe.
+ * readings, under the reserved group number {@link ReservedGroups#SUBMIT}. The items of one kind
+ * that a thread sends to a peer during one {@link Burst} share an envelope, as far as they fit.
+ * Thread-safe.
  */
 final class SubmitLink {
 
