@@ -14,7 +14,8 @@ import io.quorate.kv.KvException;
 public final class Work {
 
     /**
-     * The step limit with which a program call begins. A read-only query begins without a limit.
+     * The step limit with which a program call begins, if it is a {@code LimitedCall}. Other calls
+     * and read-only queries begin without a limit.
      */
     public static final long CALL_STEPS_MAX = 1L << 29;
 

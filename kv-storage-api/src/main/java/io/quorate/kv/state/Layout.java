@@ -21,7 +21,7 @@ final class Layout {
 
     /**
      * The key of the {@link PackedMeta}. It sorts before all other keys, because a scan of this
-     * column family needs that metadata to decode the history records.
+     * column family needs that metadata to expand the {@link HistoryPack}s that follow.
      */
     static final Bytes PACKED_META = Bytes.utf8("a");
 

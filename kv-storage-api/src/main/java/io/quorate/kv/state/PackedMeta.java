@@ -9,8 +9,8 @@ import io.quorate.api.Bytes;
  * @param deletedThrough versions up to this one count as deleted, even if a pack still contains
  *     them
  * @param newestPacked the newest version that was put into a pack; 0 if none was
- * @param firstDeferred the writes of this version and all later ones are deferred: they are in the
- *     history, but not yet in the client column families; 0 if no writes are deferred
+ * @param firstDeferred the first version whose writes are deferred, as are those of all later ones:
+ *     they reach the client column families only when they leave the history; 0 if there is none
  */
 record PackedMeta(Meta common, long deletedThrough, long newestPacked, long firstDeferred) {
 

@@ -164,8 +164,8 @@ record StoredTable(Draft draft, String family) {
      * deleted from that column family too.
      */
     void expire(long nowMillis, long draftBytesMax) {
-        // Start at the earliest remaining deadline, so that the scan need not skip over the index
-        // entries that were deleted earlier.
+        // Start at the summary's lower bound for the deadlines, so that the scan need not skip over
+        // the index entries that were deleted earlier.
         Bytes first = byDeadline(summary().nextDeadline(), Bytes.EMPTY);
         draft.forEach(
                 family,

@@ -162,8 +162,8 @@ public final class AdminService {
     }
 
     /**
-     * Checks, with {@code NewcomerCheck}, that each node that {@code change} adds is able to apply
-     * the log.
+     * Runs the {@link NewcomerCheck} for each node that {@code change} adds, to refuse a node that
+     * is known to be unable to apply the log, or that must prove its ability and does not.
      */
     private CompletionStage<Void> checkNewcomers(MembershipChange change) {
         Membership present = engine.status().membership();

@@ -150,8 +150,8 @@ public final class Clocks implements NodeService, StatusPart {
 
     /** The time for a command that this node proposes, in milliseconds since 1970. */
     public long commandMillis() {
-        // Check this node's clock against its peers' only once the group has run a program. Until
-        // then, the peers may run an older build that does not report its clock.
+        // Insist on a clock reading from a peer only once the group has run a program. Until then,
+        // the peers may run an older build that does not report its clock.
         return store.programs().used().isEmpty() ? groupMillis() : comparedMillis();
     }
 

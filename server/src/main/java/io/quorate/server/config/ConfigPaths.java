@@ -73,8 +73,8 @@ final class ConfigPaths {
     }
 
     /**
-     * Resolves the path in a setting other than {@code server.data_dir}. The file's name may
-     * contain {@code {node}} for a node's ID.
+     * Resolves the path in a setting other than {@code server.data_dir}. The path may contain
+     * {@code {node}} for a node's ID.
      */
     String file(String key, String given) {
         Path normal = resolve(given);

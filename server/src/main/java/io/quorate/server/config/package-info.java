@@ -1,6 +1,6 @@
 /**
  * The config of a node, from a TOML file, the environment and {@code --set}. An unknown setting is
- * an error.
+ * an error, except that in another program's config file it usually causes only a warning.
  */
 @NullMarked
 package io.quorate.server.config;

@@ -214,8 +214,7 @@ public final class Translation {
     }
 
     /**
-     * The entries of the file that the other program's config format does not define; they may be
-     * settings of Quorate.
+     * The entries of the file that the translation has not used; they may be settings of Quorate.
      */
     public Map<String, Given> rest() {
         return rest;

@@ -66,7 +66,8 @@ public final class DivergenceMark {
     }
 
     /**
-     * Deletes the file that records the divergence. Called once the diverged state was replaced.
+     * Deletes the file that records the divergence. Called once a replacement state was fetched,
+     * and the diverged one was set aside.
      */
     void clear() throws IOException {
         DurableFiles.delete(file);

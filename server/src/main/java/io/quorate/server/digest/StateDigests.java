@@ -49,8 +49,8 @@ final class StateDigests {
     private final TreeMap<Long, Bytes> kept = new TreeMap<>();
 
     /**
-     * A digest is taken at each position that is a multiple of {@code interval * step}. Always a
-     * power of two.
+     * The number of intervals between two digests, always a power of two. Digests are taken only at
+     * positions that are multiples of {@code interval * step}.
      */
     private long step = 1;
 

@@ -46,8 +46,8 @@ final class ExpiryReads {
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
 
     /**
-     * Identifies the expired keys for whose deletion a read last waited in vain; null if the last
-     * such wait succeeded.
+     * The exception of the last read whose wait for a time tick timed out; it holds the deadlines
+     * of the overdue keys. Null if the last wait succeeded.
      */
     private volatile @Nullable OverdueException stalled;
 
@@ -104,8 +104,8 @@ final class ExpiryReads {
     }
 
     /**
-     * Runs a query on the applied state as it is, without checking for keys that have expired since
-     * the last applied command.
+     * Runs a query at the time of the last applied command, without checking for keys whose
+     * deadlines have passed since then.
      */
     Bytes queryApplied(ProgramCall call) {
         return state.query(call, limits, NO_CLOCK);
