@@ -47,8 +47,8 @@ public interface ReplicaRuntime {
      *
      * @param nodes this node, and the peers that it always connects to
      * @param engineSettings this node's settings for each engine, without defaults
-     * @param transports creates the transport, given the storage's incarnation (the ID that it got
-     *     when it was created) and the engine name, which the transport sends in its handshake
+     * @param transports creates the transport, given two values for its handshake: the storage's
+     *     incarnation (the ID that it got when it was created) and an engine name
      */
     record NodePlan(
             ClusterId cluster,

@@ -73,9 +73,9 @@ public final class ClockReadings {
     }
 
     /**
-     * Accepts any jump of this node's wall clock. The median of all clocks otherwise ignores such a
-     * jump, since it extrapolates this node's clock from its reading at startup; this method
-     * replaces that reading with the current one.
+     * Accepts any jump of this node's wall clock. The median used for timestamps normally ignores
+     * such a jump, since it extrapolates this node's clock from a reading taken at startup; this
+     * method replaces that reading with the current one.
      *
      * @param latestMillis the latest Unix time to accept; if the wall clock is beyond it, nothing
      *     changes

@@ -114,7 +114,8 @@ final class Peers {
 
     /**
      * The bit mask of this node and of the voters that have acknowledged message {@code seq} or a
-     * later one, and thereby promised to support no other candidate during the lease.
+     * later one with a lease promise: a promise to support no other candidate during the lease. Not
+     * every acknowledgement contains one.
      */
     long bound(Configuration configuration, long seq) {
         return mask(configuration, true, peer -> peer.boundSeq >= seq);
@@ -191,9 +192,9 @@ final class Peers {
     }
 
     /**
-     * Whether the group can safely change from {@code current} to {@code wanted}: each added voter
-     * responds, and knows all slots up to {@code position} to be decided; and the responding voters
-     * of {@code wanted} form both a prepare quorum and an accept quorum.
+     * Whether the voters are ready for a change from {@code current} to {@code wanted}: each added
+     * voter responds, and knows all slots up to {@code position} to be decided; and the responding
+     * voters of {@code wanted} form both a prepare quorum and an accept quorum.
      */
     boolean areReady(
             Configuration current, Configuration wanted, long position, long now, long ticks) {

@@ -158,7 +158,7 @@ public final class Quorums {
     /**
      * Whether exactly half of this many voters form an accept quorum under the rule {@code
      * majority}. With an even number, any half overlaps every majority, and so every prepare
-     * quorum.
+     * quorum. Two voters are an exception: both must accept.
      */
     private static boolean isHalfEnough(int voters) {
         return voters % 2 == 0 && voters >= 4;

@@ -80,7 +80,7 @@ final class Decisions {
     }
 
     /**
-     * Passes committed entries to the state machine that had to be loaded from disk, because they
+     * Hands the state machine the committed entries that had to be loaded from disk because they
      * had left the cache.
      */
     void onLoaded(List<Entry> entries, long commitIndex, Effects<RaftMessage> effects) {

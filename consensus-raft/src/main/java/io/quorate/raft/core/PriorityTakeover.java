@@ -30,8 +30,8 @@ final class PriorityTakeover {
 
     /**
      * The voter to transfer leadership to now, if any: the caught-up voter with the highest
-     * priority above this node's. After returning a voter, it returns none for several election
-     * timeouts.
+     * priority above this node's. After returning a voter, it returns none for {@link
+     * Priority#RETRY_TIMEOUTS} election timeouts.
      */
     Optional<NodeId> takeSuccessor() {
         int toBeat = node.config().elections().priority();

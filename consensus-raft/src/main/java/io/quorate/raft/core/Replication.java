@@ -293,7 +293,7 @@ final class Replication {
      * Processes a peer's reply to AppendEntries.
      *
      * @return false if the reply is stale: it answers a message from before this leader created its
-     *     current {@link Progress} for the peer
+     *     current {@link Progress} for the peer, or the leader no longer replicates to that peer
      */
     boolean onReply(NodeId from, AppendEntriesReply reply, Effects<RaftMessage> effects) {
         Progress progress = peers.get(from);

@@ -9,7 +9,9 @@ import java.util.function.LongUnaryOperator;
 public final class LogTail {
 
     /**
-     * The maximum total size of the log entries that are retained although a snapshot covers them.
+     * The maximum total size of the log entries that are retained for slightly lagging peers
+     * although a snapshot covers them. {@link CatchUpLog} may keep more, for a peer that was sent a
+     * snapshot.
      */
     public static final long BYTES_MAX = 32 << 20;
 

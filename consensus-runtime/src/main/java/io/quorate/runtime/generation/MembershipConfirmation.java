@@ -13,9 +13,9 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Performs a membership change, and confirms it only if it was decided before the {@link
- * Seal.Close} that ends the generation, if there is one. The next generation would not take over a
- * later change. The engine may report the new members before the state machine has applied an
- * earlier {@link Seal.Close}, so this class waits for the state machine to catch up.
+ * Seal.Close} that ends the generation, if there is one. The next generation might miss a later
+ * change. The engine may report the new members before the state machine has applied an earlier
+ * {@link Seal.Close}, so this class waits for the state machine to catch up.
  */
 final class MembershipConfirmation {
 

@@ -193,7 +193,8 @@ final class BootHandshake implements PeerGate {
 
     /**
      * Whether this node and the peers that have acknowledged its boot form a majority in a group of
-     * {@code members} nodes.
+     * {@code members} nodes. Always false while new storage is not established yet; see {@link
+     * #checkEstablished}.
      */
     @Override
     public boolean isKnownToMajority(int members) {
@@ -290,7 +291,7 @@ final class BootHandshake implements PeerGate {
                 HostMessages.DATA_LOST,
                 HostMessages.introduction(new Introduction(self, known.opening())));
         // Record the loss durably. The storage remembers the IDs of its latest boots only, so after
-        // enough restarts it would take the boot that the peer remembers for one of its own.
+        // enough restarts it could mistake the boot that the peer remembers for one of its own.
         boots.markDataLost(from);
         // Write the record on this thread: the node stops next, which drops the tasks on the
         // storage lane.
@@ -309,7 +310,9 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Allows a node with newly created storage to send, once it and the peers that have acknowledged it are a majority of the initial members. If any of these peers remembers an earlier storage of this node, the loss is detected first.
+     * Allows a node with newly created storage to send, once it and the peers that have
+     * acknowledged it are a majority of the initial members. If any of these peers remembers an
+     * earlier storage of this node, the loss is detected first.
      */
     private void checkEstablished() {
         if (!boots.isEstablished() && knownTo.size() >= initialSize / 2) {
