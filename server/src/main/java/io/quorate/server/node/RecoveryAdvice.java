@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Recovery advice for a node whose files are damaged, lost or wrong. An operator can run the shell
- * commands in the advice exactly as they are printed.
+ * Recovery advice for a node whose files are damaged, lost or wrong. Its shell commands are filled
+ * in for this node, so that an operator can run them as printed. Only the advice to restore a
+ * backup has placeholders.
  */
 public final class RecoveryAdvice {
 

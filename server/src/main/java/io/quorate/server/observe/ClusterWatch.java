@@ -20,8 +20,8 @@ import java.util.function.Function;
 
 /**
  * The cluster as this node sees it, for its HTTP pages. It requests each member's status at that
- * member's client port, only while someone views those pages, and at most once a second however
- * many viewers there are.
+ * member's client port, only while someone views those pages, and at most about once a second
+ * however many viewers there are.
  */
 @Singleton
 final class ClusterWatch implements NodeService {

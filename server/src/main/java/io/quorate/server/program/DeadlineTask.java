@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 final class DeadlineTask {
 
     /**
-     * The pause between two runs of {@link #step}, so that one proposed command handles deadlines
-     * that are close together.
+     * The pause between two runs of {@link #step}, so that a single run handles deadlines that are
+     * close together.
      */
     private static final long PAUSE_MILLIS = 5;
 

@@ -125,8 +125,8 @@ public final class MemberPrograms {
     }
 
     /**
-     * The versions of program {@code name} that at least one node has, newest first. Those older
-     * than the version that its latest call used are left out.
+     * The versions of program {@code name} that at least one node has, plus the version that its
+     * latest call used, newest first. Versions older than that one are left out.
      */
     private TreeSet<ProgramId> versions(String name) {
         TreeSet<ProgramId> versions = new TreeSet<>(Comparator.comparingInt(id -> -id.version()));

@@ -10,8 +10,8 @@ import java.util.function.Function;
 public interface EngineReport extends StatusPart {
 
     /**
-     * A partial status, with only the log positions, the leader, the members and the links to
-     * peers. It is cheap enough to be sampled every second.
+     * A partial status, with only the log positions, the leader, the epoch, the members and the
+     * links to peers. It is cheap enough to be sampled every second.
      */
     StatusReply progress();
 

@@ -219,8 +219,9 @@ public final class Search<M, V> {
     }
 
     /**
-     * Whether events need to be tried at {@code node}. This is symmetry reduction: the nodes that
-     * have had no event yet are interchangeable, so only the first of them needs to be tried.
+     * Whether events need to be tried at {@code node}. This is symmetry reduction: in a symmetric
+     * search, the nodes that have had no event yet are interchangeable, so only the first of them
+     * needs to be tried.
      */
     private boolean mayMove(int[] state, int node) {
         return !symmetric || node == 0 || state[node - 1] != first[node - 1];
@@ -275,8 +276,9 @@ public final class Search<M, V> {
     }
 
     /**
-     * Tries an event twice: with a disk that syncs at once and, if the search's bound on slow syncs
-     * allows it, with a disk that syncs later.
+     * Tries an event with a disk that syncs at once. If the event writes, and the bound on slow
+     * syncs allows it, also tries it with a disk that syncs later. A node that already has unsynced
+     * writes is tried only with the slow disk.
      */
     private void exploreEvent(int[] state, int path, int node, Action.Kind kind, int number) {
         NodeState<V> at = nodes.get(state[node]);

@@ -23,7 +23,7 @@ final class Transition<V> {
     /** The IDs of the messages that the node sent, sorted. */
     final int[] sent;
 
-    /** Whether the node wrote any log record, synced or not. */
+    /** Whether the node wrote any log record, synced or not. Always true for a boot. */
     final boolean wrote;
 
     final Seen<V> seen;

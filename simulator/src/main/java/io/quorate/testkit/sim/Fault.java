@@ -23,7 +23,7 @@ public enum Fault {
     CRASH,
     /**
      * A crash loses, tears or garbles data that was not synced. Without this fault, all data
-     * survives a crash.
+     * written to the disk survives a crash.
      */
     POWER_LOSS,
     /** State machines come back from a crash at an earlier position. */

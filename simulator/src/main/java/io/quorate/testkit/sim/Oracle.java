@@ -112,8 +112,8 @@ final class Oracle {
 
     /**
      * Records that a node's state has reached {@code position}, in a simulated run that does not
-     * observe the cores' decisions. Earlier positions at which no node has applied a command count
-     * as the engine's internal entries.
+     * observe the cores' decisions. Positions up to and including it at which no node has applied a
+     * command count as the engine's internal entries.
      */
     void reached(int node, long position) {
         while (size < position) {

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state that all parts of one simulated run share: virtual time, the trace, the statistics, and
- * the first violated invariant.
+ * the first violation of a safety or liveness rule.
  */
 final class World {
 
@@ -33,8 +33,8 @@ final class World {
     }
 
     /**
-     * Reports that the run has violated an invariant, described by {@code rule}. Only the first
-     * violation is kept, and the run stops after the current event.
+     * Reports that the run has violated a safety or liveness rule, described by {@code rule}. Only
+     * the first violation is kept, and the run stops after the current event.
      */
     void fail(String rule, @Nullable Throwable reason) {
         if (failure == null) {

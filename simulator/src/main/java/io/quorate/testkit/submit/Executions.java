@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that the application's state machines executed in one world (one simulated run). The
- * first execution of a position is the reference for all later ones, on other replicas and after
- * restarts.
+ * The results and states that the application's state machines produced by executing commands in
+ * one world (one simulated run). The first execution of a position is the reference for all later
+ * ones, on other replicas and after restarts.
  */
 final class Executions {
 

@@ -30,8 +30,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS. Connections that are opened after a change of the certificate files use the new
- * files.
+ * Mutual TLS. Connections that are opened after a change of the certificate, key or trust file use
+ * the new files.
  *
  * <p>The connecting side checks that the peer's certificate names the host that it dialed, unless
  * {@code tls_host_name} is off. In the Quorate handshake that follows, each side checks that the
