@@ -13,7 +13,7 @@ public interface KvCursor {
     boolean seek(Bytes key);
 
     /**
-     * Goes to the largest key below {@code key}, or to the last key if {@code key} is absent, and
+     * Goes to the largest key below {@code key}, or to the last key if no {@code key} is given, and
      * returns whether there is such a key.
      */
     boolean seekBelow(Optional<Bytes> key);

@@ -32,8 +32,8 @@ final class CallMemory extends ServerStreamTracer {
     private static final Context.Key<CallMemory> KEY = Context.key("call-memory");
 
     /**
-     * On a stream that many calls share, a message (a batch of calls) up to this size is read even
-     * if memory is short, since refusing it would end all calls of the stream.
+     * On a bidirectional stream, a message up to this size is read even if memory is short. It may
+     * be a batch of calls, and refusing it would end all calls that share the stream.
      */
     private static final int BATCH_BYTES_MAX = 128 << 10;
 
@@ -109,8 +109,8 @@ final class CallMemory extends ServerStreamTracer {
             counted.share.close();
             StatusRuntimeException refusal = counted.api.refusal(Overload.MEMORY.detail());
             if (isShared) {
-                // Throw to abort the stream instead of closing it here: many calls share this
-                // stream, and ServedCalls may still write their replies to it.
+                // Throw to abort the stream instead of closing it here, because its handler (such
+                // as ServedCalls) may still write replies to it.
                 throw refusal;
             }
             CallContext.refuse(counted.call, refusal);

@@ -46,8 +46,9 @@ final class DatabaseOpening {
                 adoptEmptyFamilies(database.spareFamilies());
             }
             if (writes) {
-                // Drop the column families that the catalog does not list: those created in advance
-                // and never used, and those whose creation or removal was interrupted by a crash.
+                // Drop the column families that the catalog does not list, unless they were kept as
+                // spares above. They were created in advance and never used, or a crash interrupted
+                // their creation or removal.
                 db.dropFamilies(List.copyOf(unclaimed.values()));
             }
             return database;

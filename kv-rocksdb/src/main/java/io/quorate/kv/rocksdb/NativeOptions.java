@@ -132,7 +132,7 @@ final class NativeOptions implements AutoCloseable {
                         // anything but a torn last record is damaged.
                         .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
                         // Do not resume automatically after a failed write: the error stays until
-                        // the store is opened again.
+                        // the store is opened again. A full disk is the exception; see below.
                         .setMaxBgErrorResumeCount(0)
                         // Handles a full disk: waits for free space, and then writes new files.
                         .setSstFileManager(space)

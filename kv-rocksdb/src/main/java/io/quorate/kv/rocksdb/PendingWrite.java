@@ -22,7 +22,7 @@ final class PendingWrite {
     private static final int SORTED_MIN = 16;
 
     /**
-     * The maximum number of spare RocksDB column families that one write creates in advance, for
+     * The maximum number of spare RocksDB column families that one write reserves in advance, for
      * its operations that create a column family. A spare stays unused if such an operation is
      * rejected.
      */

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Fills the cluster with a {@link Copy} of the source etcd cluster. If the source fails or the
- * cluster refuses the copy, the cluster is left empty.
+ * Fills an empty cluster with a {@link Copy} of the source etcd cluster. If the source fails or the
+ * cluster refuses the copy, whatever was copied is discarded.
  */
 final class Migration {
 

@@ -60,8 +60,8 @@ final class Head {
     long firstDeadlineLease;
 
     /**
-     * When the cluster's last outage ended, which is when the latest grace period for renewing
-     * leases began.
+     * When the latest grace period for renewing leases began: at the end of an outage of the
+     * cluster, or of an import.
      */
     long recoveredMillis;
 

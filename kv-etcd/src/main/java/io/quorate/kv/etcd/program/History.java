@@ -138,7 +138,7 @@ final class History {
     }
 
     /**
-     * Stores the change to {@code entry} as the next event of the revision {@code
+     * Stores {@code entry}, the new state of a key, as the next event of the revision {@code
      * entry.modRevision()}.
      */
     void add(Entry entry, Optional<KeyRow> previous) {
