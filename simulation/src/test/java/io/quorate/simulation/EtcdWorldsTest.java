@@ -70,6 +70,17 @@ class EtcdWorldsTest {
                     in("store/Routes", "a stale read misses the node's own write")
                             .was("revisions.applied() < revisions.known()")
                             .is("false"),
+                    in("store/Routes", "a stale read goes back after a crash")
+                            .was("!revisions.isConfirmed() ||")
+                            .is(""),
+                    in(
+                                    "store/Routes",
+                                    "a stale read refuses a revision that another node has returned")
+                            .was("result == Result.Refusal.FUTURE_REVISION")
+                            .is("false"),
+                    in("store/Routes", "a watch begins at a revision from before a crash")
+                            .was("confirmations.submit(nothing)")
+                            .is("CompletableFuture.completedFuture(result)"),
                     in("store/ServedStream", "progress ignores a lagging watcher")
                             .was("live == watchers.size()")
                             .is("true"),

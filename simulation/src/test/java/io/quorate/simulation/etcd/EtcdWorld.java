@@ -78,6 +78,7 @@ final class EtcdWorld implements SimServer {
     private final Set<List<Long>> sessionCalls = new HashSet<>();
     private final Map<Request, List<Execution>> executions = new HashMap<>();
     private long executed;
+    private final Map<NodeId, Long> returned = new HashMap<>();
     private long acknowledged = 1;
     private long checkedRevision = 1;
     private long lastMillis;
@@ -258,7 +259,8 @@ final class EtcdWorld implements SimServer {
     /** Makes a call, and fails the world unless the model explains its outcome. */
     CompletableFuture<?> call(EtcdNode node, Request request, boolean isSerializable) {
         long executedBefore = executed;
-        long revisionMin = isSerializable ? node.store().header().getRevision() : acknowledged;
+        long acknowledgedBefore = acknowledged;
+        long revisionMin = isSerializable ? returnedBy(node) : acknowledged;
         return Protos.call(node.store(), request, isSerializable)
                 .handle(
                         (response, failure) ->
@@ -274,7 +276,11 @@ final class EtcdWorld implements SimServer {
                                             ? error.getMessage()
                                             : answer;
                             if (!(request.isReadOnly()
-                                    ? isRead((Request.Operation) request, outcome, revisionMin)
+                                    ? isRead(
+                                            (Request.Operation) request,
+                                            outcome,
+                                            revisionMin,
+                                            acknowledgedBefore)
                                     : wasExecuted(request, outcome, executedBefore))) {
                                 node.host()
                                         .fail(
@@ -284,11 +290,9 @@ final class EtcdWorld implements SimServer {
                                                         + outcome);
                             }
                             if (outcome instanceof ResponseOp response) {
-                                acknowledged =
-                                        Math.max(
-                                                acknowledged,
-                                                Protos.headerOf(response.toBuilder())
-                                                        .getRevision());
+                                long revision = Protos.headerOf(response.toBuilder()).getRevision();
+                                acknowledged = Math.max(acknowledged, revision);
+                                returned.merge(node.host().id(), revision, Math::max);
                             }
                         })
                 .whenComplete(
@@ -304,6 +308,12 @@ final class EtcdWorld implements SimServer {
                         });
     }
 
+    /** The highest revision that a node has returned, also before its last restart. */
+    long returnedBy(EtcdNode node) {
+        return Math.max(
+                node.store().header().getRevision(), returned.getOrDefault(node.host().id(), 0L));
+    }
+
     private static boolean leavesOutcomeOpen(EtcdException error) {
         return switch (error.code()) {
             case UNAVAILABLE, UNKNOWN, RESOURCE_EXHAUSTED -> true;
@@ -311,7 +321,8 @@ final class EtcdWorld implements SimServer {
         };
     }
 
-    private boolean isRead(Request.Operation read, Object outcome, long revisionMin) {
+    private boolean isRead(
+            Request.Operation read, Object outcome, long revisionMin, long acknowledgedBefore) {
         if (outcome instanceof ResponseOp response) {
             long revision = Protos.headerOf(response.toBuilder()).getRevision();
             return revision >= revisionMin
@@ -320,7 +331,7 @@ final class EtcdWorld implements SimServer {
         }
         long asked = read instanceof Request.Range range ? range.revision() : 0;
         return outcome.equals(EtcdModel.FUTURE)
-                ? asked > revisionMin
+                ? asked > Math.max(revisionMin, acknowledgedBefore)
                 : outcome.equals(EtcdModel.COMPACTED)
                         && (asked == 0 ? revisionMin : asked) < model.compacted();
     }

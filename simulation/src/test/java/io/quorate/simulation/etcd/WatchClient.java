@@ -115,7 +115,7 @@ final class WatchClient {
 
     private void create(Watch watch) {
         watch.isCreated = false;
-        watch.returned = connection.node.store().header().getRevision();
+        watch.returned = world.returnedBy(connection.node);
         connection.stream.request(
                 WatchRequest.newBuilder()
                         .setCreateRequest(watch.request.setStartRevision(watch.next))
@@ -151,6 +151,7 @@ final class WatchClient {
         final EtcdNode node;
         final WatchStream stream;
         boolean isReady = true;
+        boolean hasResponded;
 
         Connection(EtcdNode node) {
             this.node = node;
@@ -164,11 +165,17 @@ final class WatchClient {
 
         @Override
         public void fail(EtcdException failure) {
-            node.host().fail("a stream has ended: " + failure.getMessage());
+            // A node that finds no leader after its start turns its streams away.
+            if (hasResponded || failure.code() != EtcdException.Code.UNAVAILABLE) {
+                node.host().fail("a stream has ended: " + failure.getMessage());
+            } else if (equals(connection)) {
+                connection = null;
+            }
         }
 
         @Override
         public void send(WatchResponse response) {
+            hasResponded = true;
             if (!equals(connection)) {
                 return;
             }

@@ -21,11 +21,17 @@ final class Revisions {
 
     private final AtomicLong applied = new AtomicLong(1);
     private final AtomicLong compacted = new AtomicLong();
+    private volatile boolean isConfirmed;
     private volatile Summary local = new Summary(1, 0, 0, 0, 0, 0, false);
     private volatile ResponseHeader identity = ResponseHeader.getDefaultInstance();
 
-    /** Records the summary from a reply, which may come from any node. */
-    void observe(Summary summary) {
+    /** Records the summary from the reply to a write or a linearizable read. */
+    void observeLinearizable(Summary summary) {
+        observe(summary);
+        isConfirmed = true;
+    }
+
+    private void observe(Summary summary) {
         raise(known, summary.revision());
         raise(compacted, summary.compacted());
     }
@@ -55,6 +61,15 @@ final class Revisions {
                         .setRaftTerm(
                                 Math.max(Math.max(1, identity.getRaftTerm()), status.getEpoch()))
                         .build();
+    }
+
+    /**
+     * Whether a write or a linearizable read has succeeded since this node started. Only then does
+     * {@link #known} cover the revisions that the node returned before its restart: a crash rolls
+     * the local state back, until the log is applied again.
+     */
+    boolean isConfirmed() {
+        return isConfirmed;
     }
 
     long known() {

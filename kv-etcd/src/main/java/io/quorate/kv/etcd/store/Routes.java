@@ -36,6 +36,7 @@ final class Routes {
     private final RequestBatcher gets;
     private final RequestBatcher scans;
     private final RequestBatcher comparisons;
+    private final RequestBatcher confirmations;
     private final RequestBatcher staleReads;
     private final RequestBatcher laterParts;
     private final RequestBatcher watches;
@@ -53,6 +54,7 @@ final class Routes {
         this.gets = viaLeader(loops.calls(), EtcdProgram.READ, calls::query);
         this.scans = viaLeader(loops.scans(), EtcdProgram.READ, scanning::query);
         this.comparisons = viaLeader(loops.scans(), EtcdProgram.READ, scanning::search);
+        this.confirmations = viaLeader(loops.scans(), EtcdProgram.READ, scanning::query);
         this.staleReads = local(loops.scans(), KvNode.QueryPool.READS);
         this.laterParts = local(loops.scans(), KvNode.QueryPool.READS);
         this.watches = local(loops.watches(), KvNode.QueryPool.WATCHES);
@@ -75,7 +77,7 @@ final class Routes {
                                         reply ->
                                                 decode(
                                                         Bytes.wrap(reply.toByteArray()),
-                                                        revisions::observe)));
+                                                        revisions::observeLinearizable)));
     }
 
     private RequestBatcher local(CallLoop loop, KvNode.QueryPool pool) {
@@ -138,13 +140,35 @@ final class Routes {
     }
 
     /**
-     * Reads this node's local state. Falls back to a linearizable read if the local state is behind
-     * a revision that this node has already returned to a client.
+     * Reads this node's local state. Falls back to a linearizable read if that state may be behind
+     * a revision that this node has returned to a client, or if it lacks the requested revision,
+     * which the client may have from another node.
      */
     CompletableFuture<Result> readStale(Request request) {
-        return revisions.applied() < revisions.known()
-                ? read(request, false)
-                : staleReads.offer(request);
+        if (!revisions.isConfirmed() || revisions.applied() < revisions.known()) {
+            return read(request, false);
+        }
+        return staleReads
+                .offer(request)
+                .thenCompose(
+                        result ->
+                                result == Result.Refusal.FUTURE_REVISION
+                                        ? read(request, false)
+                                        : CompletableFuture.completedFuture(result));
+    }
+
+    /**
+     * Updates the {@link Revisions} from this node's state. Unless they are {@linkplain
+     * Revisions#isConfirmed confirmed} already, a linearizable read follows.
+     */
+    CompletableFuture<Result> refreshRevisions() {
+        Request nothing = new Request.AwaitDeletion();
+        return watches.submit(nothing)
+                .thenCompose(
+                        result ->
+                                revisions.isConfirmed()
+                                        ? CompletableFuture.completedFuture(result)
+                                        : confirmations.submit(nothing));
     }
 
     /**

@@ -43,7 +43,7 @@ final class Watcher {
 
     /**
      * The lowest revision that a progress notification may report, since the client has already
-     * seen this revision.
+     * seen this revision, or wants only later ones.
      */
     long floor;
 

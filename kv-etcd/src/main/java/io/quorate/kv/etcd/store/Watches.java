@@ -1,7 +1,6 @@
 package io.quorate.kv.etcd.store;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.etcd.program.Request;
 import io.quorate.kv.etcd.program.Summary;
 import io.quorate.kv.etcd.v3.WatchRequest;
 import io.quorate.kv.program.ProgramListener;
@@ -36,8 +35,8 @@ final class Watches implements ProgramListener {
     private final Set<ServedStream> streams = new LinkedHashSet<>();
 
     /**
-     * The pending tasks of the watch streams, in order. None runs before the store's revisions and
-     * counters have been read once.
+     * The pending tasks of the watch streams, in order. They wait for the first {@link #refresh}:
+     * before it, a new watch could start at a revision that a crash has rolled the state back to.
      */
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
@@ -98,7 +97,14 @@ final class Watches implements ProgramListener {
         return new WatchStream() {
             @Override
             public void request(WatchRequest request) {
-                submitFor(stream, () -> stream.handle(request));
+                submitFor(
+                        stream,
+                        () -> {
+                            // If the first refresh has failed, the stream is about to fail too.
+                            if (knowsState) {
+                                stream.handle(request);
+                            }
+                        });
             }
 
             @Override
@@ -175,15 +181,15 @@ final class Watches implements ProgramListener {
     }
 
     /**
-     * Reads the store's revisions and counters from this node's state. If that fails, all watch
-     * streams fail, so that their clients try another node.
+     * Reads the store's revisions and counters. If that fails, all watch streams fail, so that
+     * their clients try another node.
      */
     private void refresh() {
         if (isRefreshing) {
             return;
         }
         isRefreshing = true;
-        routes.readForWatches(new Request.AwaitDeletion())
+        routes.refreshRevisions()
                 .whenCompleteAsync(
                         Failures.reporting(
                                 (result, failure) -> {

@@ -337,6 +337,8 @@ class KvTest {
 
     @Test
     void readThatComparesRangesIsNotHedgedAndDelaysNoOtherRead() {
+        node.settle();
+        node.attempts = 0;
         node.isSilent = true;
         CompletableFuture<TxnResponse> slow = compareAllKeys(1);
         node.pass(Duration.ofSeconds(5));

@@ -3,6 +3,7 @@ package io.quorate.kv.etcd.store;
 import static io.quorate.kv.etcd.store.RecordedStream.ofKey;
 import static io.quorate.kv.etcd.store.RecordedStream.ofPrefix;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.etcd.program.KeySpan;
@@ -78,10 +79,10 @@ class WatchTest {
     }
 
     @Test
-    void progressWaitsForAWatchThatStartsInTheFuture() {
+    void progressWaitsUntilTheRevisionBeforeTheStartOfAWatch() {
         RecordedStream client =
                 new RecordedStream(node)
-                        .watch(ofKey("a").setStartRevision(3).setProgressNotify(true))
+                        .watch(ofKey("a").setStartRevision(4).setProgressNotify(true))
                         .request(PROGRESS);
         node.put("b", "v");
         node.pass(Duration.ofSeconds(11));
@@ -244,7 +245,7 @@ class WatchTest {
 
         for (long applied = 1; applied <= 7; applied++) {
             if (applied <= 5) {
-                revisions.observe(new Summary(applied + 2, 0, 0, 0, 0, 0, false));
+                revisions.observeLinearizable(new Summary(applied + 2, 0, 0, 0, 0, 0, false));
                 stream.handle(PROGRESS.build());
             }
             revisions.observeApplied(new Summary(applied, 0, 0, 0, 0, 0, false));
@@ -254,6 +255,28 @@ class WatchTest {
         assertThat(client.responses)
                 .extracting(response -> response.getHeader().getRevision())
                 .containsExactly(3L, 5L, 7L);
+    }
+
+    @Test
+    void aNodeWithoutALeaderSinceItsStartTurnsWatchesAndSerializableReadsAway() {
+        node.isSilent = true;
+        RecordedStream client = new RecordedStream(node).watch(ofKey("k"));
+
+        assertThatThrownBy(() -> node.range(VirtualNode.prefix("k").setSerializable(true)))
+                .hasMessageContaining("timed out");
+        assertThat(client.failure.code()).isEqualTo(EtcdException.Code.UNAVAILABLE);
+        assertThat(client.responses).isEmpty();
+    }
+
+    @Test
+    void serializableReadsAndWatchesGoOnAfterTheLeaderIsLost() {
+        node.put("k", "v");
+        node.isSilent = true;
+        node.pass(Duration.ofSeconds(15));
+        RecordedStream client = new RecordedStream(node).watch(ofKey("k").setStartRevision(2));
+
+        assertThat(node.range(VirtualNode.prefix("k").setSerializable(true)).getCount()).isOne();
+        assertThat(client.events()).hasSize(1);
     }
 
     @Test
