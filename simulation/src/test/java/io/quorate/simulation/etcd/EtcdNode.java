@@ -131,13 +131,26 @@ final class EtcdNode implements SimServer.Instance, KvNode, KvService, CallLoop 
                     i > 0 && calls < CALLS_MAX;
                     i--) {
                 Request request = world.requests.next();
-                call(request, request instanceof Request.Range && random.chance(0.3));
+                if (request instanceof Request.Range range && random.chance(0.3)) {
+                    readSerializably(range);
+                } else {
+                    call(request, false);
+                }
             }
         } else if (calls == 0
                 && world.model.compacted() < world.model.revision()
                 && engine.status().leading()) {
             call(new Request.Compact(world.model.revision()), false);
         }
+    }
+
+    /** Often reads at the revision that another node has just returned, as Go's STM does. */
+    private void readSerializably(Request.Range range) {
+        call(
+                random.chance(0.4)
+                        ? new Request.Range(range.selection(), world.acknowledged())
+                        : range,
+                true);
     }
 
     private void call(Request request, boolean isSerializable) {

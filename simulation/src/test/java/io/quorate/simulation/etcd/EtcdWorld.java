@@ -308,6 +308,11 @@ final class EtcdWorld implements SimServer {
                         });
     }
 
+    /** The highest revision that any node has returned. */
+    long acknowledged() {
+        return acknowledged;
+    }
+
     /** The highest revision that a node has returned, also before its last restart. */
     long returnedBy(EtcdNode node) {
         return Math.max(
