@@ -61,7 +61,7 @@ final class InitCommand extends JsonCommand {
         if (Files.exists(token)) {
             out().printf(
                             "tokens, readable only by you: %s; pass one to commands with --token-file, or name --dir %s%n",
-                            token.getParent(), folder.path());
+                            token.getParent(), ShellWord.of(folder.path()));
         }
         boolean isLocal =
                 config.members().stream()

@@ -79,24 +79,28 @@ public final class RecoveryAdvice {
 
     private String damageAdvice(ConsensusError.Corrupt damage) {
         if (new StoreFolder(config.dataDirectory()).firstDenied().isPresent()) {
-            return ownerAdvice() + " && chmod -R u+rwX " + config.dataDirectory();
+            return permissionAdvice(config.dataDirectory());
         }
         return isInStore(config.dataDirectory(), damage) || Rebuild.isState(Path.of(damage.file()))
                 ? rebuildAdvice()
                 : replacementAdvice();
     }
 
-    private String ownerAdvice() {
+    static String permissionAdvice(Path data) {
+        return ownerAdvice(data) + " && chmod -R u+rwX " + ShellWord.of(data);
+    }
+
+    private static String ownerAdvice(Path data) {
         return "give its files to the user who runs the node: sudo chown -R "
-                + System.getProperty("user.name")
+                + ShellWord.of(System.getProperty("user.name"))
                 + " "
-                + config.dataDirectory();
+                + ShellWord.of(data);
     }
 
     /** The advice for undamaged files that this process cannot open. */
     private Optional<String> accessAdvice() {
         if (FilePermissions.areLacking(config.dataDirectory())) {
-            return Optional.of(ownerAdvice());
+            return Optional.of(ownerAdvice(config.dataDirectory()));
         }
         return Stream.of(NodeConfig.CONSENSUS_FOLDER, NodeConfig.STORE_FOLDER)
                         .anyMatch(this::isLocked)

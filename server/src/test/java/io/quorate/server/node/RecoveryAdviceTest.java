@@ -65,6 +65,12 @@ class RecoveryAdviceTest {
     }
 
     @Test
+    void commandsThatChangePermissionsQuoteTheFolder() {
+        assertThat(RecoveryAdvice.permissionAdvice(Path.of("/srv/my data")))
+                .endsWith(" '/srv/my data' && chmod -R u+rwX '/srv/my data'");
+    }
+
+    @Test
     void adviceAboutOwnersDoesNotDependOnTheTextOfAnError() throws IOException {
         ConsensusError failure = new ConsensusError.StorageFailed("AccessDeniedException");
         assertThat(new RecoveryAdvice(config(3), SERVE).of(failure)).isEmpty();
