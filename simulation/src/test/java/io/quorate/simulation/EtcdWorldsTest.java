@@ -78,9 +78,9 @@ class EtcdWorldsTest {
                                     "a stale read refuses a revision that another node has returned")
                             .was("result == Result.Refusal.FUTURE_REVISION")
                             .is("false"),
-                    in("store/Routes", "a watch begins at a revision from before a crash")
-                            .was("confirmations.submit(nothing)")
-                            .is("CompletableFuture.completedFuture(result)"),
+                    in("store/Revisions", "a node trusts its revisions after a crash")
+                            .was("boolean isConfirmed;")
+                            .is("boolean isConfirmed = true;"),
                     in("store/ServedStream", "progress ignores a lagging watcher")
                             .was("live == watchers.size()")
                             .is("true"),

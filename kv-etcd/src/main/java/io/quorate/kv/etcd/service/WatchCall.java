@@ -41,7 +41,7 @@ final class WatchCall extends LongCall implements WatchSink {
         CompletableFuture<Void> lifetime = new CompletableFuture<>();
         lifetime.whenComplete((none, cancelled) -> opened.close());
         await(lifetime, none -> {});
-        request(1);
+        opened.whenOpen(() -> request(1));
     }
 
     @Override

@@ -98,8 +98,8 @@ public interface EtcdStore extends AutoCloseable {
     CompletableFuture<StoreHash> hash(long revision);
 
     /**
-     * A response header with the highest revision that this node has seen. That revision never
-     * decreases.
+     * A response header with the highest revision that this node has seen since its start. That
+     * revision never decreases, but after a crash it may at first be lower than before.
      */
     ResponseHeader header();
 

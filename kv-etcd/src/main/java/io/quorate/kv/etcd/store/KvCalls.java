@@ -172,7 +172,7 @@ final class KvCalls {
         }
     }
 
-    /** Hashes this node's local state, since clients compare the hashes of different nodes. */
+    /** Hashes with a serializable read, since clients compare the hashes of different nodes. */
     CompletableFuture<StoreHash> hash(long revision) {
         Selection all = Selection.of(KeySpan.ALL, Selection.Detail.VALUES);
         return read(

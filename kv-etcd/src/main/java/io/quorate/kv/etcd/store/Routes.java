@@ -10,6 +10,7 @@ import io.quorate.kv.etcd.program.Result;
 import io.quorate.kv.etcd.program.Summary;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.v1.ProgramCall;
@@ -24,6 +25,9 @@ import java.util.function.Function;
 final class Routes {
 
     private static final int BATCH_BYTES_MAX = 512 << 10;
+
+    /** As a query, this returns at once, with the {@link Summary} that every reply has. */
+    private static final Request NO_OP = new Request.AwaitDeletion();
 
     private final KvNode node;
     private final Revisions revisions;
@@ -158,17 +162,25 @@ final class Routes {
     }
 
     /**
-     * Updates the {@link Revisions} from this node's state. Unless they are {@linkplain
-     * Revisions#isConfirmed confirmed} already, a linearizable read follows.
+     * Updates the {@link Revisions} from this node's state, and tries to {@linkplain
+     * Revisions#isConfirmed confirm} them. During an election, it may succeed without that.
      */
     CompletableFuture<Result> refreshRevisions() {
-        Request nothing = new Request.AwaitDeletion();
-        return watches.submit(nothing)
-                .thenCompose(
-                        result ->
-                                revisions.isConfirmed()
-                                        ? CompletableFuture.completedFuture(result)
-                                        : confirmations.submit(nothing));
+        return watches.submit(NO_OP).thenCompose(this::confirm);
+    }
+
+    private CompletableFuture<Result> confirm(Result local) {
+        if (revisions.isConfirmed()) {
+            return CompletableFuture.completedFuture(local);
+        }
+        // Without a leader, the read's retries would count as refused calls in the metrics.
+        ServingState state = node.servingState();
+        if (state.isServing()) {
+            return confirmations.submit(NO_OP);
+        }
+        return state == ServingState.ELECTING
+                ? CompletableFuture.completedFuture(local)
+                : CompletableFuture.failedFuture(EtcdException.noLeader());
     }
 
     /**

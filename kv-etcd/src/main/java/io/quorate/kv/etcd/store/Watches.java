@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** etcd's Watch service. Any thread may call it; the work runs on the watch loop. */
 final class Watches implements ProgramListener {
@@ -34,10 +35,7 @@ final class Watches implements ProgramListener {
     private final long progressNanos;
     private final Set<ServedStream> streams = new LinkedHashSet<>();
 
-    /**
-     * The pending tasks of the watch streams, in order. They wait for the first {@link #refresh}:
-     * before it, a new watch could start at a revision that a crash has rolled the state back to.
-     */
+    /** The pending tasks of the watch streams, in order. They wait until {@link #isStarted}. */
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
     private final AtomicBoolean isScheduled = new AtomicBoolean();
@@ -45,7 +43,12 @@ final class Watches implements ProgramListener {
     private volatile int slowCount;
     private volatile boolean isClosed;
 
-    private boolean knowsState;
+    /**
+     * Whether a {@link #refresh} has ended with confirmed revisions. Before that, a new watch could
+     * begin at a revision that a crash has rolled the state back to.
+     */
+    private boolean isStarted;
+
     private boolean isRefreshing;
     private long ticks;
     private long notifiedNanos;
@@ -96,12 +99,17 @@ final class Watches implements ProgramListener {
         }
         return new WatchStream() {
             @Override
+            public void whenOpen(Runnable task) {
+                submitFor(stream, task);
+            }
+
+            @Override
             public void request(WatchRequest request) {
                 submitFor(
                         stream,
                         () -> {
-                            // If the first refresh has failed, the stream is about to fail too.
-                            if (knowsState) {
+                            // Before the start, tasks run only so that streams can be failed.
+                            if (isStarted) {
                                 stream.handle(request);
                             }
                         });
@@ -146,7 +154,7 @@ final class Watches implements ProgramListener {
             loop.execute(
                     () -> {
                         isScheduled.set(false);
-                        if (knowsState) {
+                        if (isStarted) {
                             work();
                         }
                     });
@@ -167,11 +175,11 @@ final class Watches implements ProgramListener {
             return;
         }
         loop.schedule(this::tick, TICK_MILLIS, TimeUnit.MILLISECONDS);
-        if (ticks++ % TICKS_PER_REFRESH == 0) {
+        if (ticks++ % TICKS_PER_REFRESH == 0 || (!isStarted && memory.streams() > 0)) {
             refresh();
         }
         feed.retryBlockedStreams();
-        if (knowsState) {
+        if (isStarted) {
             work();
         }
         if (loop.nanoTime() - notifiedNanos >= progressNanos) {
@@ -193,14 +201,20 @@ final class Watches implements ProgramListener {
                 .whenCompleteAsync(
                         Failures.reporting(
                                 (result, failure) -> {
-                                    isRefreshing = false;
-                                    knowsState |= failure == null;
-                                    work();
-                                    if (failure != null) {
-                                        failStreams(EtcdException.of(failure));
-                                    }
+                                    onRefreshed(failure);
                                 }),
                         loop);
+    }
+
+    private void onRefreshed(@Nullable Throwable failure) {
+        isRefreshing = false;
+        isStarted |= failure == null && revisions.isConfirmed();
+        if (failure != null) {
+            work();
+            failStreams(EtcdException.of(failure));
+        } else if (isStarted) {
+            work();
+        }
     }
 
     private void failStreams(EtcdException cause) {

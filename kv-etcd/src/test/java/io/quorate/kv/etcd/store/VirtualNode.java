@@ -32,6 +32,7 @@ import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.v1.QueryReply;
 import io.quorate.kv.v1.QueryRequest;
@@ -74,6 +75,8 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
 
     /** If set, the service answers no call. */
     boolean isSilent;
+
+    ServingState servingState = ServingState.SERVING;
 
     /** The work after which a call fails. */
     long callStepsLimit = Work.CALL_STEPS_MAX;
@@ -313,6 +316,11 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     @Override
     public StatusReply status() {
         return StatusReply.newBuilder().setCluster("test").setNode(7).setEpoch(3).build();
+    }
+
+    @Override
+    public ServingState servingState() {
+        return servingState;
     }
 
     @Override

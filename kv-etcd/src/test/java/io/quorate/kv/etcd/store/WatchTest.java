@@ -14,12 +14,14 @@ import io.quorate.kv.etcd.v3.WatchProgressRequest;
 import io.quorate.kv.etcd.v3.WatchRequest;
 import io.quorate.kv.etcd.v3.WatchResponse;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ServingState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -258,7 +260,7 @@ class WatchTest {
     }
 
     @Test
-    void aNodeWithoutALeaderSinceItsStartTurnsWatchesAndSerializableReadsAway() {
+    void aNodeWhoseLeaderHasNeverAnsweredTurnsWatchesAndSerializableReadsAway() {
         node.isSilent = true;
         RecordedStream client = new RecordedStream(node).watch(ofKey("k"));
 
@@ -266,6 +268,35 @@ class WatchTest {
                 .hasMessageContaining("timed out");
         assertThat(client.failure.code()).isEqualTo(EtcdException.Code.UNAVAILABLE);
         assertThat(client.responses).isEmpty();
+    }
+
+    @Test
+    void aNewNodeHoldsWatchesDuringAnElectionWithoutCallsOrReadingRequests() {
+        node.servingState = ServingState.ELECTING;
+        RecordedStream client = new RecordedStream(node).watch(ofKey("k"));
+        CompletableFuture<Boolean> isOpen = new CompletableFuture<>();
+        node.store.watch(client).whenOpen(() -> isOpen.complete(true));
+        node.pass(Duration.ofMillis(2_300));
+        assertThat(client.responses).isEmpty();
+        assertThat(isOpen).isNotDone();
+        assertThat(node.attempts).isZero();
+
+        node.servingState = ServingState.SERVING;
+        node.pass(Duration.ofMillis(100));
+
+        assertThat(client.last().getCreated()).isTrue();
+        assertThat(isOpen).isDone();
+    }
+
+    @Test
+    void aNewNodeWithoutALeaderTurnsWatchesAwayAtOnce() {
+        node.servingState = ServingState.NO_LEADER;
+        RecordedStream client = new RecordedStream(node).watch(ofKey("k"));
+        node.pass(Duration.ofMillis(100));
+
+        assertThat(client.failure).hasMessage("etcdserver: no leader");
+        assertThat(client.responses).isEmpty();
+        assertThat(node.attempts).isZero();
     }
 
     @Test
