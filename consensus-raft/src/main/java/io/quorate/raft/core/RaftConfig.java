@@ -94,7 +94,7 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
             require(catchUpBytesMax >= 0, "catchUpBytesMax", catchUpBytesMax);
         }
 
-        /** Uses the default for {@code catchUpBytesMax}. */
+        /** Uses the default for {@link #catchUpBytesMax()}. */
         public Retention(long cachedBytesMax, int snapshotEntries, int keptEntries) {
             this(cachedBytesMax, snapshotEntries, keptEntries, CatchUpLog.BYTES_MAX);
         }

@@ -37,7 +37,7 @@ public record TimeOffset(long millis, List<Long> earlier) {
 
     /**
      * The offset to add to a node's clock to get the timestamp of a command. Normally this is
-     * {@code millis}. But if clocks that were stepped back have jumped forward again, it is the
+     * {@link #millis()}. But if clocks that were stepped back have jumped forward again, it is the
      * earlier offset that applied before the step: keeping the larger offset would make the group's
      * time jump ahead, and keys expire early.
      *
