@@ -28,7 +28,10 @@ public record Combination(String engine, String transport, String storage, int c
         return all;
     }
 
-    /** Whether the two differ in only one part, or are copies of the same combination. */
+    /**
+     * Whether the two may be compared: they differ only in one of engine, transport and storage, or
+     * they are two measurements of the same parts.
+     */
     public boolean isComparable(Combination other) {
         int differences =
                 (engine.equals(other.engine) ? 0 : 1)

@@ -22,9 +22,9 @@ final class PendingWrite {
     private static final int SORTED_MIN = 16;
 
     /**
-     * The maximum number of spare RocksDB column families that one write reserves in advance, for
-     * its operations that create a column family. A spare stays unused if such an operation is
-     * rejected.
+     * Operations that create a column family take it from the {@link SpareFamilies}, a pool of
+     * empty ones. One write reserves at most this many in advance, since a rejected operation
+     * leaves its family unused.
      */
     private static final int RESERVED_MAX = 16;
 

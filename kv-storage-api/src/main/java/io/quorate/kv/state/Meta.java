@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
  * @param oldest the oldest version that may be read
  * @param nowMillis the group's time
  * @param hasPrograms whether a program was ever called
- * @param isUpgraded whether the {@link VersionedStore#UPGRADE} was applied; see {@link
- *     VersionHistory}
+ * @param isUpgraded whether the state has the newer format, in which a put need not read the old
+ *     value; see {@link VersionedStore#UPGRADE}
  */
 record Meta(long oldest, long nowMillis, boolean hasPrograms, boolean isUpgraded) {
 

@@ -51,9 +51,10 @@ final class ForwardingService implements KvService {
      * Creates a service.
      *
      * @param own serves the calls at this node
-     * @param clientAddress returns a member's address for the protocol over which nodes call each
-     *     other; empty if it is unknown
-     * @param callersAddress returns a member's address for the protocol of this service's callers
+     * @param clientAddress returns the gRPC client address of a member, to which calls are
+     *     forwarded; empty if it is unknown
+     * @param callersAddress returns the address at which this service's callers can reach a member,
+     *     over their own protocol
      * @param timeoutNanos how long the leader may take
      */
     ForwardingService(
