@@ -79,6 +79,10 @@ public final class Replica implements AutoCloseable {
      * state may lag behind the result; {@link #read} waits for it. For a {@link TypedStateMachine},
      * use {@link #typed}.
      *
+     * <p>Cancelling the stage's {@link CompletionStage#toCompletableFuture future}, or completing
+     * it as {@code orTimeout} does, ends the retries. The command then takes effect only if a
+     * leader has already accepted it, or it is on its way to one.
+     *
      * @return completes with the state machine's result, or with a {@link ConsensusException}.
      *     After {@link ConsensusError.Timeout} or {@link ConsensusError.LeadershipLost}, the
      *     command takes effect once or never; after any other error, never

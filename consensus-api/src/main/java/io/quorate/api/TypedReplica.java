@@ -40,7 +40,11 @@ public final class TypedReplica<C, R> implements AutoCloseable {
             return CompletableFuture.failedStage(
                     new ConsensusException(new ConsensusError.Invalid(e.toString()), e));
         }
-        return submit.apply(encoded).thenApply(state::decodeResult);
+        CompletableFuture<Bytes> submitted = submit.apply(encoded).toCompletableFuture();
+        CompletableFuture<R> result = submitted.thenApply(state::decodeResult);
+        // A caller who gives up completes only the future that it has.
+        result.whenComplete((value, failure) -> submitted.cancel(false));
+        return result;
     }
 
     /** As {@link Replica#read(Supplier)}. The query must not return a mutable part of the state. */

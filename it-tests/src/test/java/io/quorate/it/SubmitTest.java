@@ -240,6 +240,21 @@ class SubmitTest {
                 .isInstanceOf(ConsensusError.Closed.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"raft", "paxos"})
+    void aCommandThatIsCancelledWithoutALeaderIsNeverApplied(String engine) throws IOException {
+        group = new ReplicaGroup(folder, engine, "inmemory", builder -> builder);
+        group.start(1);
+        CompletionStage<String> cancelled = group.at(1).submit("cancelled");
+        CompletionStage<String> awaited = group.at(1).submit("awaited");
+
+        cancelled.toCompletableFuture().cancel(false);
+        group.start(2, 3);
+
+        join(awaited);
+        assertThat(group.commandsAt(1)).containsExactly("awaited");
+    }
+
     @Test
     void aNewGroupBeginsWithAMajority() throws IOException {
         create(builder -> builder);

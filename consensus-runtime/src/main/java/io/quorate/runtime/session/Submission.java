@@ -45,6 +45,11 @@ final class Submission {
         deadlineNanos = nanos;
     }
 
+    /** Whether the caller has cancelled the future, or has completed it in another way. */
+    boolean isAbandoned() {
+        return result.isDone();
+    }
+
     boolean isLate(long nowNanos) {
         return nowNanos - deadlineNanos >= 0;
     }

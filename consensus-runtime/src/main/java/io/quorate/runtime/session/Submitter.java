@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends submitted commands to the leader within one session, and retries each until it has a result
- * or times out. Commands wait in a queue while there is no session, or its window is full.
+ * or times out, or its caller gives up. Commands wait in a queue while there is no session, or its
+ * window is full.
  *
  * <p>Commands are sent and completed in {@link Run}s, which share the cost of the clock, the locks
  * and the engine's bookkeeping. A run contains the commands of one {@link Burst}, or those that
@@ -224,6 +225,10 @@ final class Submitter {
         CallBatch batch = null;
         while (!queue.isEmpty() && open.hasRoom()) {
             Submission next = queue.removeFirst();
+            if (isOver(next, view)) {
+                timeOut(next, view, actions);
+                continue;
+            }
             long sequence = open.add(next);
             next.setRetry(retry);
             if (batch == null || !batch.tryAdd(sequence, next)) {
@@ -385,7 +390,7 @@ final class Submitter {
         view.failure().ifPresent(this::fail);
         List<Runnable> actions = new ArrayList<>();
         synchronized (this) {
-            while (!queue.isEmpty() && queue.getFirst().isLate(view.atNanos())) {
+            while (!queue.isEmpty() && isOver(queue.getFirst(), view)) {
                 timeOut(queue.removeFirst(), view, actions);
             }
             if (session != null) {
@@ -408,7 +413,7 @@ final class Submitter {
             if (submission == null) {
                 continue;
             }
-            if (submission.isLate(view.atNanos())) {
+            if (isOver(submission, view)) {
                 open.remove(sequence);
                 timeOut(submission, view, actions);
             } else if (submission.retry().isDue(view.leader(), view.atNanos())) {
@@ -418,6 +423,11 @@ final class Submitter {
                 }
             }
         }
+    }
+
+    /** Whether no caller waits for a command any more, so that it must not be sent from now on. */
+    private static boolean isOver(Submission submission, Route.View view) {
+        return submission.isAbandoned() || submission.isLate(view.atNanos());
     }
 
     private void timeOut(Submission submission, Route.View view, List<Runnable> actions) {
