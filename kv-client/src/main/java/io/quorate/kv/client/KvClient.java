@@ -55,6 +55,10 @@ import java.util.function.Supplier;
  * allows. It never retries a plain write with an unknown outcome, since the retry could overwrite a
  * newer write. The writes of a {@link #session} are retried in that case too, and take effect
  * exactly once.
+ *
+ * <p>Cancelling the future of a write, or completing it as {@code orTimeout} does, ends its
+ * retries. The write then has no effect, unless an attempt has reached a node that did not refuse
+ * it.
  */
 public final class KvClient implements AutoCloseable {
 
@@ -112,8 +116,7 @@ public final class KvClient implements AutoCloseable {
     public CompletableFuture<Long> put(
             String columnFamily, Bytes key, Bytes value, Duration timeToLive) {
         ProgramCall put = TimeToLive.put(columnFamily, key, value, timeToLive.toMillis());
-        return calls.write(KvMethod.WRITE, Requests.of(put, Optional.empty()))
-                .thenApply(WriteReply::getVersion);
+        return send(Requests.of(put, Optional.empty()));
     }
 
     /** The remaining time to live of a key; empty if the key does not exist or does not expire. */
@@ -175,8 +178,14 @@ public final class KvClient implements AutoCloseable {
      *     command can be sent again with the same values, and takes effect only once
      */
     public CompletableFuture<Long> execute(KvCommand.Action action, Optional<SessionCall> session) {
-        WriteRequest request = Requests.of(action, session);
-        return calls.write(KvMethod.WRITE, request).thenApply(WriteReply::getVersion);
+        return send(Requests.of(action, session));
+    }
+
+    private CompletableFuture<Long> send(WriteRequest request) {
+        return Caller.of(
+                caller ->
+                        caller.step(() -> calls.write(KvMethod.WRITE, request))
+                                .thenApply(WriteReply::getVersion));
     }
 
     /**

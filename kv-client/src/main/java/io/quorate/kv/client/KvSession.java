@@ -94,8 +94,9 @@ public final class KvSession implements AutoCloseable {
     /** Like {@link KvClient#put(String, Bytes, Bytes, Duration)}, but exactly once. */
     public CompletableFuture<Long> put(
             String columnFamily, Bytes key, Bytes value, Duration timeToLive) {
-        return run(TimeToLive.put(columnFamily, key, value, timeToLive.toMillis()))
-                .thenApply(WriteReply::getVersion);
+        return run(
+                TimeToLive.put(columnFamily, key, value, timeToLive.toMillis()),
+                WriteReply::getVersion);
     }
 
     /** Deletes a key, if it exists. Completes with the version of the write. */
@@ -115,19 +116,25 @@ public final class KvSession implements AutoCloseable {
 
     /** Runs a program. Completes with its reply. */
     public CompletableFuture<Bytes> call(ProgramCall call) {
-        return run(call).thenApply(reply -> Requests.bytes(reply.getReply()));
+        return run(call, reply -> Requests.bytes(reply.getReply()));
     }
 
-    private CompletableFuture<WriteReply> run(ProgramCall call) {
-        return execute(sessionCall -> Requests.of(call, sessionCall), calls.deadline(), true);
+    private <T> CompletableFuture<T> run(ProgramCall call, Function<WriteReply, T> result) {
+        return start(sessionCall -> Requests.of(call, sessionCall), result);
     }
 
     private CompletableFuture<Long> execute(KvCommand.Action action) {
-        return execute(sessionCall -> Requests.of(action, sessionCall), calls.deadline(), true)
-                .thenApply(WriteReply::getVersion);
+        return start(sessionCall -> Requests.of(action, sessionCall), WriteReply::getVersion);
+    }
+
+    private <T> CompletableFuture<T> start(
+            Function<Optional<SessionCall>, WriteRequest> command, Function<WriteReply, T> result) {
+        return Caller.of(
+                caller -> execute(caller, command, calls.deadline(), true).thenApply(result));
     }
 
     private CompletableFuture<WriteReply> execute(
+            Caller caller,
             Function<Optional<SessionCall>, WriteRequest> command,
             long deadline,
             boolean mayRenew) {
@@ -145,7 +152,7 @@ public final class KvSession implements AutoCloseable {
         return session.id
                 .whenComplete((id, failure) -> forgetIf(failure != null, session))
                 .thenCompose(id -> session.numbers.next())
-                .thenCompose(number -> send(command, session, number, deadline))
+                .thenCompose(number -> send(caller, command, session, number, deadline))
                 .handle(
                         (reply, failure) -> {
                             if (!isExpired(failure)) {
@@ -153,7 +160,7 @@ public final class KvSession implements AutoCloseable {
                             }
                             forgetIf(true, session);
                             return mayRenew
-                                    ? execute(command, deadline, false)
+                                    ? execute(caller, command, deadline, false)
                                     : outcome(reply, failure);
                         })
                 .thenCompose(outcome -> outcome);
@@ -203,6 +210,7 @@ public final class KvSession implements AutoCloseable {
     }
 
     private CompletableFuture<WriteReply> send(
+            Caller caller,
             Function<Optional<SessionCall>, WriteRequest> command,
             Registered session,
             long number,
@@ -216,7 +224,7 @@ public final class KvSession implements AutoCloseable {
             session.numbers.end(number);
             throw e;
         }
-        return calls.writeIdempotent(KvMethod.WRITE, request, deadline)
+        return caller.step(() -> calls.writeIdempotent(KvMethod.WRITE, request, deadline))
                 .whenComplete((reply, failure) -> session.numbers.end(number));
     }
 

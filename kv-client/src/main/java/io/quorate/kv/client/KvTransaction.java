@@ -339,7 +339,10 @@ public final class KvTransaction {
                 return submit(OptionalLong.empty());
             }
         }
-        return readVersion().thenCompose(at -> submit(OptionalLong.of(at)));
+        return Caller.of(
+                caller ->
+                        readVersion()
+                                .thenCompose(at -> caller.step(() -> submit(OptionalLong.of(at)))));
     }
 
     private synchronized CompletableFuture<Long> submit(OptionalLong at) {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call with all its attempts. It goes to the presumed leader first, then to the leader that a
  * refusal names, then to the other endpoints in turn. It stops at a reply, at an error that is not
- * retryable, at its deadline, or at the attempt limit of the {@link RetryPolicy}.
+ * retryable, at its deadline, at the attempt limit of the {@link RetryPolicy}, or when its future
+ * is cancelled.
  *
  * <p>Attempts never overlap, so the mutable fields need no lock.
  */
@@ -104,20 +105,23 @@ final class RetryingCall<Q extends Message, A extends Message> {
         }
         connection.reconnect();
         node.onRequest();
-        send(connection)
-                .whenComplete(
-                        (reply, failure) -> {
-                            if (failure == null) {
-                                node.onResponse();
-                                result.complete(reply);
-                            } else {
-                                recordHealth(route, node, KvFailure.of(failure));
-                                onFailure(
-                                        route,
-                                        kind.explain(
-                                                route.endpoint(), request, KvFailure.of(failure)));
-                            }
-                        });
+        CompletableFuture<A> sent = send(connection);
+        if (method == KvMethod.WRITE) {
+            // The write may wait in the connection, which drops it if it is cancelled.
+            result.whenComplete((reply, failure) -> sent.cancel(false));
+        }
+        sent.whenComplete(
+                (reply, failure) -> {
+                    if (failure == null) {
+                        node.onResponse();
+                        result.complete(reply);
+                    } else {
+                        recordHealth(route, node, KvFailure.of(failure));
+                        onFailure(
+                                route,
+                                kind.explain(route.endpoint(), request, KvFailure.of(failure)));
+                    }
+                });
     }
 
     /**
@@ -226,7 +230,7 @@ final class RetryingCall<Q extends Message, A extends Message> {
         boolean isRefusedWrite =
                 onUnknownOutcome != OnUnknownOutcome.IGNORE && unknownOutcome == null;
         long reserve = isRefusedWrite ? reserveNanos(deadlineNanos - startNanos) : 0;
-        if (cancelled) {
+        if (cancelled || result.isDone()) {
             fail(Calls.closedException());
         } else if (deadlineNanos - System.nanoTime() <= reserve) {
             fail(error);

@@ -26,8 +26,13 @@ final class TransactionLoop {
 
     <T> CompletableFuture<Committed<T>> run(
             Function<KvTransaction, ? extends CompletionStage<T>> body) {
+        return Caller.of(caller -> run(caller, body));
+    }
+
+    private <T> CompletableFuture<Committed<T>> run(
+            Caller caller, Function<KvTransaction, ? extends CompletionStage<T>> body) {
         attempts++;
-        return attempt(body)
+        return attempt(caller, body)
                 .handle(
                         (committed, failure) -> {
                             if (failure == null) {
@@ -37,21 +42,21 @@ final class TransactionLoop {
                             OptionalLong delay = delayAfter(cause);
                             return delay.isEmpty()
                                     ? CompletableFuture.<Committed<T>>failedFuture(last(cause))
-                                    : calls.pause(delay.getAsLong()).thenCompose(over -> run(body));
+                                    : calls.pause(delay.getAsLong())
+                                            .thenCompose(over -> run(caller, body));
                         })
                 .thenCompose(next -> next);
     }
 
     private <T> CompletableFuture<Committed<T>> attempt(
-            Function<KvTransaction, ? extends CompletionStage<T>> body) {
+            Caller caller, Function<KvTransaction, ? extends CompletionStage<T>> body) {
         KvTransaction transaction = client.transaction();
         try {
             return body.apply(transaction)
                     .toCompletableFuture()
                     .thenCompose(
                             result ->
-                                    transaction
-                                            .commit()
+                                    caller.step(transaction::commit)
                                             .thenApply(at -> transaction.done(result, at)));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);

@@ -164,8 +164,11 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private void send() {
         while (!calls.unsent().isEmpty() && stream.isReady()) {
             List<StreamedCall<?, ?>> batch = BatchCodec.gather(calls.unsent());
-            batch.forEach(calls::markSent);
-            stream.sendMessage(BatchCodec.write(batch));
+            batch.removeIf(StreamedCall::isCancelled);
+            if (!batch.isEmpty()) {
+                batch.forEach(calls::markSent);
+                stream.sendMessage(BatchCodec.write(batch));
+            }
         }
     }
 

@@ -170,17 +170,22 @@ final class GrpcConnection implements KvConnection {
      * fail at once on the event loop, so its future is completed on a callback thread.
      */
     private <Q extends Message, A extends Message> void callUnary(StreamedCall<Q, A> call) {
-        callUnary(call.method, call.request, call.deadlineNanos() - System.nanoTime())
-                .whenComplete(
-                        (reply, failure) -> {
-                            if (failure == null) {
-                                call.setReply(reply);
-                            } else {
-                                call.setFailure(KvFailure.of(failure));
-                            }
-                            callbacks.add(call);
-                            callbacks.wake();
-                        });
+        if (call.isCancelled()) {
+            return;
+        }
+        CompletableFuture<A> unary =
+                callUnary(call.method, call.request, call.deadlineNanos() - System.nanoTime());
+        call.future().whenComplete((reply, failure) -> unary.cancel(false));
+        unary.whenComplete(
+                (reply, failure) -> {
+                    if (failure == null) {
+                        call.setReply(reply);
+                    } else {
+                        call.setFailure(KvFailure.of(failure));
+                    }
+                    callbacks.add(call);
+                    callbacks.wake();
+                });
     }
 
     private <Q extends Message, A extends Message> CompletableFuture<A> callUnary(
@@ -217,7 +222,13 @@ final class GrpcConnection implements KvConnection {
         } catch (RuntimeException e) {
             observer.onError(notStarted(e));
         }
-        if (!result.isDone() && channel.getState(false) != ConnectivityState.READY) {
+        if (!result.isDone() && !isConnected()) {
+            result.whenComplete(
+                    (reply, failure) -> {
+                        if (result.isCancelled()) {
+                            call.cancel("the caller has given up", null);
+                        }
+                    });
             CompletableFuture.delayedExecutor(CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS)
                     .execute(() -> cancelUnlessSent(call, tracer));
         }
@@ -252,6 +263,11 @@ final class GrpcConnection implements KvConnection {
             stream.onError(notStarted(e));
         }
         return stream;
+    }
+
+    @Override
+    public boolean isConnected() {
+        return channel.getState(false) == ConnectivityState.READY;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.kv.grpc;
 
 import com.google.protobuf.Message;
+import io.grpc.Context;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
@@ -72,7 +73,8 @@ final class KvGrpcApi implements GrpcApi {
     }
 
     private KvService service(KvMethod<?, ?> method) {
-        return context.admission().servedTo(CallContext.caller(), method);
+        return context.admission()
+                .servedTo(CallContext.caller(), method, Context.current()::isCancelled);
     }
 
     private ServerCall.Listener<byte[]> serve(

@@ -216,7 +216,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         KvCaller waiting =
                 timeoutMillis > 0 ? caller.waiting(Duration.ofMillis(timeoutMillis)) : caller;
         admission
-                .servedTo(waiting, method)
+                .servedTo(waiting, method, () -> closed)
                 .call(method, request)
                 .whenComplete((reply, failure) -> answer(result(id, reply, failure)));
     }

@@ -1,5 +1,7 @@
 package io.quorate.kv.protocol;
 
+import java.util.function.BooleanSupplier;
+
 /** Authorizes calls. A front end consults it for every call, before the call has any effect. */
 @FunctionalInterface
 public interface KvAdmission {
@@ -9,4 +11,14 @@ public interface KvAdmission {
      * method}, and otherwise one that refuses the call. Never blocks.
      */
     KvService servedTo(KvCaller caller, KvMethod<?, ?> method);
+
+    /**
+     * Like {@link #servedTo(KvCaller, KvMethod)}, for a protocol that notices when a caller cancels
+     * or disconnects. The service drops a write that still waits at this node by then.
+     *
+     * @param hasGivenUp called on any thread
+     */
+    default KvService servedTo(KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
+        return servedTo(caller, method);
+    }
 }

@@ -14,7 +14,8 @@ public interface KvConnection {
      *
      * @param timeoutNanos how long to wait for the reply
      * @return a future of the reply. It fails with a {@link KvFailure} for every kind of error; the
-     *     method itself never throws. Callbacks on the future may block
+     *     method itself never throws. Callbacks on the future may block. Cancelling it drops the
+     *     call if that has not been sent
      */
     <Q extends Message, A extends Message> CompletableFuture<A> call(
             KvMethod<Q, A> method, Q request, long timeoutNanos);
@@ -36,6 +37,11 @@ public interface KvConnection {
      * Callers apply their own backoff.
      */
     void reconnect();
+
+    /** Whether a call would be sent at once, without waiting for a new connection. */
+    default boolean isConnected() {
+        return true;
+    }
 
     /**
      * Starts to connect and loads the classes that calls need, so that the first call is fast. Does

@@ -45,6 +45,11 @@ public abstract class PendingCall<A> implements Runnable {
         return future;
     }
 
+    /** Whether the caller has cancelled the future, so that the call must not be sent any more. */
+    public final boolean isCancelled() {
+        return future.isCancelled();
+    }
+
     /** Records the reply. */
     public final void setReply(A value) {
         reply = value;

@@ -173,7 +173,8 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                         arguments.timeoutMillis() > 0
                                 ? caller.waiting(Duration.ofMillis(arguments.timeoutMillis()))
                                 : caller,
-                        method);
+                        method,
+                        call.answered::get);
         if (method.isStream()) {
             PageSink<A> page = new PageSink<>(call::succeed, call::fail, method.reply());
             call.sink = page;

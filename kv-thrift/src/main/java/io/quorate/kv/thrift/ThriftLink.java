@@ -246,8 +246,10 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         FrameBatch batch = new FrameBatch(socket);
         while (socket.isWritable() && !calls.unsent().isEmpty()) {
             ThriftCall<?> call = calls.unsent().remove();
-            calls.markSent(call);
-            batch.add(call.request());
+            if (!call.isCancelled()) {
+                calls.markSent(call);
+                batch.add(call.request());
+            }
         }
         batch.flush();
     }

@@ -9,7 +9,8 @@ import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.observe.CallMeters;
 import io.quorate.server.peer.PeerConnections;
 import jakarta.inject.Singleton;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /**
  * Builds the chain of services that a call passes through, for each client protocol: metrics, then
@@ -24,10 +25,12 @@ final class CallPaths {
      *
      * @param local never forwards
      * @param forwarding forwards to the leader
-     * @param forwardingFor forwards to the leader, within the timeout of a caller
+     * @param forwardingFor forwards to the leader, until a caller gives up or times out
      */
     record CallPath(
-            KvService local, KvService forwarding, Function<KvCaller, KvService> forwardingFor) {}
+            KvService local,
+            KvService forwarding,
+            BiFunction<KvCaller, BooleanSupplier, KvService> forwardingFor) {}
 
     private final NodeConfig config;
     private final NodeCalls nodeCalls;
@@ -70,6 +73,7 @@ final class CallPaths {
         return new CallPath(
                 meters.metered(handlers, () -> false),
                 meters.metered(forwarding, database::isFollower),
-                caller -> meters.metered(forwarding.to(caller), database::isFollower));
+                (caller, hasGivenUp) ->
+                        meters.metered(forwarding.to(caller, hasGivenUp), database::isFollower));
     }
 }

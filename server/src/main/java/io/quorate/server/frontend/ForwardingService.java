@@ -11,13 +11,15 @@ import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.Reach;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.peer.PeerConnections;
+import io.quorate.server.peer.PeerConnections.Peer;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +46,8 @@ final class ForwardingService implements KvService {
     private final IntFunction<String> callersAddress;
     private final long timeoutNanos;
 
-    /** The addresses of leaders that did not answer the last forwarded call. */
-    private final Set<String> silent = ConcurrentHashMap.newKeySet();
+    /** The addresses of leaders that did not take the last forwarded call, each with the reason. */
+    private final Map<String, String> silent = new ConcurrentHashMap<>();
 
     /**
      * Creates a service.
@@ -71,23 +73,23 @@ final class ForwardingService implements KvService {
     }
 
     /**
-     * Returns a view of this service for {@code caller}, which forwards no call after that caller's
-     * timeout has expired.
+     * Returns a view of this service for {@code caller}, which forwards no call after that caller
+     * has given up, or its timeout has expired.
      */
-    KvService to(KvCaller caller) {
+    KvService to(KvCaller caller, BooleanSupplier hasGivenUp) {
         Duration longest = Duration.ofNanos(timeoutNanos);
-        Optional<Duration> shorter =
-                caller.patience().filter(timeout -> timeout.compareTo(longest) < 0);
-        if (shorter.isEmpty()) {
-            return this;
-        }
-        long deadline = System.nanoTime() + shorter.get().toNanos();
+        long patience =
+                caller.patience()
+                        .filter(timeout -> timeout.compareTo(longest) < 0)
+                        .orElse(longest)
+                        .toNanos();
+        long deadline = System.nanoTime() + patience;
+        LongSupplier nanosLeft = () -> hasGivenUp.getAsBoolean() ? 0 : deadline - System.nanoTime();
         return new KvService() {
             @Override
             public <Q extends Message, A extends Message> CompletionStage<A> call(
                     KvMethod<Q, A> method, Q request) {
-                return ForwardingService.this.call(
-                        method, request, () -> deadline - System.nanoTime());
+                return new Call<>(method, request, nanosLeft, false).start();
             }
 
             @Override
@@ -98,51 +100,92 @@ final class ForwardingService implements KvService {
         };
     }
 
+    /**
+     * Makes a call for a front end. A write in a session is refused if it has had to wait for a
+     * connection: the front end repeats it, without the requests whose clients have left meanwhile.
+     */
     @Override
     public <Q extends Message, A extends Message> CompletionStage<A> call(
             KvMethod<Q, A> method, Q request) {
-        return call(method, request, () -> timeoutNanos);
+        boolean isRepeated = request instanceof WriteRequest write && write.hasSession();
+        return new Call<>(method, request, () -> timeoutNanos, isRepeated).start();
     }
 
-    private <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request, LongSupplier nanosLeft) {
-        return own.call(method, request)
-                .exceptionallyCompose(
-                        failure -> forward(method, request, KvFailure.of(failure), nanosLeft));
-    }
+    /** One call, from this node's refusal to the leader's answer. */
+    private final class Call<Q extends Message, A extends Message> {
+        private final KvMethod<Q, A> method;
+        private final Q request;
+        private final LongSupplier nanosLeft;
+        private final boolean isRepeated;
 
-    private <Q extends Message, A extends Message> CompletableFuture<A> forward(
-            KvMethod<Q, A> method, Q request, KvFailure refusal, LongSupplier nanosLeft) {
-        int leader = refusal.detail().getLeader();
-        boolean isRedirect =
-                refusal.detail().getCode().equals(KvErrorCode.NOT_LEADER) && leader != 0;
-        String address = isRedirect ? clientAddress.apply(leader) : "";
-        if (address.isEmpty()) {
-            return CompletableFuture.failedFuture(refusal);
+        Call(KvMethod<Q, A> method, Q request, LongSupplier nanosLeft, boolean isRepeated) {
+            this.method = method;
+            this.request = request;
+            this.nanosLeft = nanosLeft;
+            this.isRepeated = isRepeated;
         }
-        return connections
-                .to(address)
-                .exceptionallyCompose(noConnection -> CompletableFuture.failedFuture(refusal))
-                .thenCompose(
-                        peer -> {
-                            long timeout = nanosLeft.getAsLong();
-                            if (timeout <= 0 || peer.reach().isLost()) {
-                                throw refusal;
-                            }
-                            return peer.connection()
-                                    .call(method, request, timeout)
-                                    .whenComplete(
-                                            (reply, failure) ->
-                                                    recordResult(address, peer.reach(), failure))
-                                    .thenApply(this::forCaller)
-                                    .exceptionallyCompose(
-                                            failure ->
-                                                    CompletableFuture.failedFuture(
-                                                            failureForCaller(
-                                                                    method,
-                                                                    refusal,
-                                                                    KvFailure.of(failure))));
-                        });
+
+        CompletionStage<A> start() {
+            return own.call(method, request)
+                    .exceptionallyCompose(failure -> forward(KvFailure.of(failure)));
+        }
+
+        private CompletableFuture<A> forward(KvFailure refusal) {
+            int leader = refusal.detail().getLeader();
+            boolean isRedirect =
+                    refusal.detail().getCode().equals(KvErrorCode.NOT_LEADER) && leader != 0;
+            String address = isRedirect ? clientAddress.apply(leader) : "";
+            if (address.isEmpty()) {
+                return CompletableFuture.failedFuture(refusal);
+            }
+            return connections
+                    .to(address)
+                    .exceptionallyCompose(
+                            failure ->
+                                    CompletableFuture.failedFuture(
+                                            notForwarded(
+                                                    refusal,
+                                                    bounded(KvFailure.of(failure).detail()))))
+                    .thenCompose(
+                            peer ->
+                                    method == KvMethod.WRITE && !peer.connection().isConnected()
+                                            ? connectAndSend(address, peer, refusal)
+                                            : send(address, peer, refusal, method, request));
+        }
+
+        /**
+         * Lets a ping wait for the connection. A write that waited there would be sent even if its
+         * caller gave up meanwhile.
+         */
+        private CompletableFuture<A> connectAndSend(String address, Peer peer, KvFailure refusal) {
+            return send(address, peer, refusal, KvMethod.PING, KvMethod.PING.request())
+                    .thenCompose(
+                            connected ->
+                                    isRepeated
+                                            ? CompletableFuture.failedFuture(refusal)
+                                            : send(address, peer, refusal, method, request));
+        }
+
+        private <R extends Message, S extends Message> CompletableFuture<S> send(
+                String address, Peer peer, KvFailure refusal, KvMethod<R, S> sent, R message) {
+            long timeout = nanosLeft.getAsLong();
+            if (timeout <= 0) {
+                return CompletableFuture.failedFuture(refusal);
+            }
+            if (peer.reach().isLost()) {
+                return CompletableFuture.failedFuture(
+                        notForwarded(refusal, silent.getOrDefault(address, KvFailure.NO_ANSWER)));
+            }
+            return peer.connection()
+                    .call(sent, message, timeout)
+                    .whenComplete((reply, failure) -> recordResult(address, peer.reach(), failure))
+                    .thenApply(ForwardingService.this::forCaller)
+                    .exceptionallyCompose(
+                            failure ->
+                                    CompletableFuture.failedFuture(
+                                            failureForCaller(
+                                                    sent, refusal, KvFailure.of(failure))));
+        }
     }
 
     /**
@@ -180,7 +223,7 @@ final class ForwardingService implements KvService {
         }
         if (why.isAnswer() && !isDenied(why)) {
             silent.remove(address);
-        } else if (silent.add(address)) {
+        } else if (silent.put(address, bounded(why.detail())) == null) {
             LOG.warn("the leader at {} cannot be reached: {}", address, why.getMessage());
         }
     }
@@ -215,12 +258,12 @@ final class ForwardingService implements KvService {
                             + bounded(detail),
                     true);
         }
-        return leadsNoMore
-                ? refusal
-                : refusal.withMessage(
-                        refusal.getMessage()
-                                + "; this node could not forward the call: "
-                                + bounded(detail));
+        return leadsNoMore ? refusal : notForwarded(refusal, bounded(detail));
+    }
+
+    private static KvFailure notForwarded(KvFailure refusal, String reason) {
+        return refusal.withMessage(
+                refusal.getMessage() + "; this node could not forward the call: " + reason);
     }
 
     private static String bounded(ErrorDetail detail) {

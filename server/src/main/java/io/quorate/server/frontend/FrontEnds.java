@@ -127,17 +127,7 @@ public final class FrontEnds implements NodeService {
                         database,
                         store.programs(),
                         new LongAdder());
-        KvAdmission local = gate.before(path.local(), admin);
-        KvAdmission admission =
-                (caller, method) -> {
-                    node.calls().increment();
-                    // A call is forwarded at most once.
-                    boolean mayForward = config.forwards() && !caller.forwarded();
-                    return (mayForward
-                                    ? gate.before(path.forwardingFor().apply(caller), admin)
-                                    : local)
-                            .servedTo(caller, method);
-                };
+        KvAdmission admission = new Admission(gate, path, admin, config.forwards(), node.calls());
         KvFrontEnd frontEnd =
                 KvFrontEndProvider.all()
                         .named(protocol)

@@ -11,6 +11,7 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.peer.PeerConnections;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ class ForwardingServiceTest {
     }
 
     /** Ends every call in one way. */
-    private final class End implements KvService, KvConnection {
+    private class End implements KvService, KvConnection {
         private final String name;
         private final @Nullable KvFailure failure;
 
@@ -179,11 +181,78 @@ class ForwardingServiceTest {
     void nothingIsForwardedForACallerWhoWaitsNoLonger() {
         KvCaller caller = new KvCaller(Optional.empty(), Optional.empty(), Optional.empty(), false);
         ForwardingService service = service(notLeader(), null);
-        assertThat(outcome(service.to(caller.waiting(Duration.ZERO)), KvMethod.WRITE))
+        assertThat(outcome(service.to(caller.waiting(Duration.ZERO), () -> false), KvMethod.WRITE))
                 .isEqualTo("NOT_LEADER");
         assertThat(asked).containsExactly("own");
-        assertThat(outcome(service.to(caller.waiting(Duration.ofDays(1))), KvMethod.WRITE))
+        assertThat(
+                        outcome(
+                                service.to(caller.waiting(Duration.ofDays(1)), () -> false),
+                                KvMethod.WRITE))
                 .isEqualTo("done");
+    }
+
+    /** A service whose connection to the leader is made when {@code connected} completes. */
+    private ForwardingService connecting(CompletableFuture<Void> connected) {
+        End leader =
+                new End("leader:2", null) {
+                    @Override
+                    public boolean isConnected() {
+                        return connected.isDone();
+                    }
+
+                    @Override
+                    public <Q extends Message, A extends Message> CompletableFuture<A> call(
+                            KvMethod<Q, A> method, Q request, long timeoutNanos) {
+                        return connected.thenApply(
+                                done -> {
+                                    asked.add(method.name());
+                                    return method.reply();
+                                });
+                    }
+                };
+        return new ForwardingService(
+                new End("own", notLeader()),
+                new PeerConnections(address -> leader, Runnable::run, System::nanoTime),
+                member -> "leader:2",
+                member -> "",
+                TimeUnit.MINUTES.toNanos(1));
+    }
+
+    @Test
+    void writeIsDroppedIfItsCallerGivesUpWhileTheConnectionIsMade() {
+        KvCaller caller = new KvCaller(Optional.empty(), Optional.empty(), Optional.empty(), false);
+        CompletableFuture<Void> connected = new CompletableFuture<>();
+        ForwardingService service = connecting(connected);
+        AtomicBoolean hasGivenUp = new AtomicBoolean();
+        var dropped =
+                service.to(caller, hasGivenUp::get).call(KvMethod.WRITE, KvMethod.WRITE.request());
+        var awaited =
+                service.to(caller, () -> false).call(KvMethod.WRITE, KvMethod.WRITE.request());
+
+        hasGivenUp.set(true);
+        connected.complete(null);
+
+        assertThat(dropped).isCompletedExceptionally();
+        assertThat(awaited).isCompleted();
+        assertThat(asked).containsOnlyOnce("Write");
+    }
+
+    @Test
+    void batchThatHasWaitedForTheConnectionGoesBackToItsFrontEnd() {
+        CompletableFuture<Void> connected = new CompletableFuture<>();
+        WriteRequest.Builder batch = WriteRequest.newBuilder();
+        batch.getSessionBuilder().setSequence(1);
+        var unknown =
+                connecting(connected)
+                        .call(KvMethod.WRITE, batch.build())
+                        .handle(
+                                (reply, failure) ->
+                                        KvFailure.of(failure).detail().getOutcomeUnknown());
+
+        connected.complete(null);
+
+        assertThat(unknown).isCompletedWithValue(false);
+        assertThat(asked).containsExactly("own", "Ping");
     }
 
     @Test
