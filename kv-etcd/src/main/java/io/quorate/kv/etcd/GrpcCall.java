@@ -1,6 +1,8 @@
 package io.quorate.kv.etcd;
 
 import com.google.protobuf.Message;
+import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -28,6 +30,7 @@ final class GrpcCall implements Call {
     private final boolean requiresLeader;
     private final ServedConnection.UnreadBytes unread;
     private final Runnable wake;
+    private final Context context = Context.current();
     private volatile CallListener listener = request -> {};
     private boolean hasSentHeaders;
 
@@ -77,6 +80,13 @@ final class GrpcCall implements Call {
     @Override
     public boolean requiresLeader() {
         return requiresLeader;
+    }
+
+    @Override
+    public boolean hasGivenUp() {
+        // After a pause of the process, the deadline's timer may fire later than a retry's.
+        Deadline deadline = context.getDeadline();
+        return context.isCancelled() || (deadline != null && deadline.isExpired());
     }
 
     @Override

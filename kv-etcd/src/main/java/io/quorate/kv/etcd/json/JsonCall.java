@@ -37,6 +37,8 @@ final class JsonCall implements Call {
     private final ServedConnection.UnreadBytes unread;
     private final AtomicLong unwrittenBytes = new AtomicLong();
 
+    private volatile boolean hasEnded;
+
     // Event loop only.
     private final Queue<Message> requests;
     private CallListener listener = request -> {};
@@ -76,6 +78,7 @@ final class JsonCall implements Call {
         listener = method.open(this);
         exchange.whenEnded(
                 () -> {
+                    hasEnded = true;
                     unread.close();
                     listener.onEnd();
                 });
@@ -92,6 +95,11 @@ final class JsonCall implements Call {
     @Override
     public boolean requiresLeader() {
         return requiresLeader;
+    }
+
+    @Override
+    public boolean hasGivenUp() {
+        return hasEnded;
     }
 
     @Override

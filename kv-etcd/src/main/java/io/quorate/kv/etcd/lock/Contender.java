@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /**
  * Joins a {@link KeyQueue}, and waits until its key is the oldest. It watches only its
@@ -51,19 +52,22 @@ final class Contender<R> {
     }
 
     /** Starts to wait. If the future fails or is cancelled, the contender leaves the queue. */
-    CompletableFuture<R> start(long lease) {
+    CompletableFuture<R> start(long lease, BooleanSupplier hasGivenUp) {
         if (lease == 0) {
             steps.after(
-                    store.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build()),
-                    granted -> join(granted.getID()));
+                    store.leaseGrant(
+                            LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build(),
+                            hasGivenUp),
+                    granted -> join(granted.getID(), hasGivenUp));
         } else {
-            join(lease);
+            join(lease, hasGivenUp);
         }
         return steps.result();
     }
 
-    private void join(long lease) {
-        CompletableFuture<TxnResponse> joined = store.txn(joining(queue.keyOf(lease), lease));
+    private void join(long lease, BooleanSupplier hasGivenUp) {
+        CompletableFuture<TxnResponse> joined =
+                store.txn(joining(queue.keyOf(lease), lease), hasGivenUp);
         steps.result()
                 .whenComplete(
                         (won, failure) -> {

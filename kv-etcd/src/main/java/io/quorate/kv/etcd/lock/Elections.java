@@ -19,6 +19,7 @@ import io.quorate.kv.etcd.v3.ResignResponse;
 import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** etcd's Election service. The leader is the contender with the oldest key. */
 public final class Elections {
@@ -33,14 +34,15 @@ public final class Elections {
      * Completes when the caller has become the leader. Cancelling the future removes the caller
      * from the queue of candidates.
      */
-    public CompletableFuture<CampaignResponse> campaign(CampaignRequest request) {
+    public CompletableFuture<CampaignResponse> campaign(
+            CampaignRequest request, BooleanSupplier hasGivenUp) {
         ByteString name = request.getName();
         return new Contender<>(
                         store,
                         new KeyQueue(name),
                         request.getValue(),
                         (header, own) -> elected(name, header, own))
-                .start(request.getLease());
+                .start(request.getLease(), hasGivenUp);
     }
 
     private static CampaignResponse elected(ByteString name, ResponseHeader header, KeyValue own) {
@@ -55,7 +57,8 @@ public final class Elections {
                 .build();
     }
 
-    public CompletableFuture<ProclaimResponse> proclaim(ProclaimRequest request) {
+    public CompletableFuture<ProclaimResponse> proclaim(
+            ProclaimRequest request, BooleanSupplier hasGivenUp) {
         if (!request.hasLeader()) {
             return CompletableFuture.failedFuture(leaderMissing());
         }
@@ -78,7 +81,7 @@ public final class Elections {
                         .build();
         return Steps.single(
                 store,
-                store.txn(update),
+                store.txn(update, hasGivenUp),
                 response -> {
                     if (!response.getSucceeded()) {
                         throw notLeader();
@@ -87,7 +90,8 @@ public final class Elections {
                 });
     }
 
-    public CompletableFuture<ResignResponse> resign(ResignRequest request) {
+    public CompletableFuture<ResignResponse> resign(
+            ResignRequest request, BooleanSupplier hasGivenUp) {
         if (!request.hasLeader()) {
             return CompletableFuture.failedFuture(leaderMissing());
         }
@@ -95,7 +99,8 @@ public final class Elections {
                 store,
                 store.txn(
                         KeyQueue.deletion(
-                                request.getLeader().getKey(), request.getLeader().getRev())),
+                                request.getLeader().getKey(), request.getLeader().getRev()),
+                        hasGivenUp),
                 response -> ResignResponse.newBuilder().setHeader(response.getHeader()).build());
     }
 

@@ -19,6 +19,11 @@ public interface Call {
     /** Whether the client wants the call to fail while the node has no leader. */
     boolean requiresLeader();
 
+    /**
+     * Whether the call has ended, was cancelled, has lost its connection or is past its deadline.
+     */
+    boolean hasGivenUp();
+
     /** Allows the client to send this many more requests. Only for client-streaming methods. */
     void request(int count);
 

@@ -107,7 +107,9 @@ public final class EtcdServices {
                                 new WaitingCall(
                                         call,
                                         longCalls,
-                                        request -> locks.lock((LockRequest) request)));
+                                        request ->
+                                                locks.lock(
+                                                        (LockRequest) request, call::hasGivenUp)));
         table.add("Lock/Unlock", UnlockRequest.getDefaultInstance(), "lock/unlock")
                 .writes(locks::unlock);
     }
@@ -119,7 +121,10 @@ public final class EtcdServices {
                                 new WaitingCall(
                                         call,
                                         longCalls,
-                                        request -> elections.campaign((CampaignRequest) request)));
+                                        request ->
+                                                elections.campaign(
+                                                        (CampaignRequest) request,
+                                                        call::hasGivenUp)));
         table.add("Election/Proclaim", ProclaimRequest.getDefaultInstance(), "election/proclaim")
                 .writes(elections::proclaim);
         table.add("Election/Leader", LeaderRequest.getDefaultInstance(), "election/leader")

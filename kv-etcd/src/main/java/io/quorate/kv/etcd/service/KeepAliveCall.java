@@ -46,7 +46,8 @@ final class KeepAliveCall extends LongCall {
     public void onRequest(Message request) {
         if (isAllowed()) {
             unfinished.incrementAndGet();
-            store.leaseKeepAlive((LeaseKeepAliveRequest) request).whenComplete(this::onRenewed);
+            store.leaseKeepAlive((LeaseKeepAliveRequest) request, this::hasGivenUp)
+                    .whenComplete(this::onRenewed);
         }
     }
 

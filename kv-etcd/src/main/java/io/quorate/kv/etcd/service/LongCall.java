@@ -40,6 +40,10 @@ abstract class LongCall implements CallListener {
         return call.requiresLeader();
     }
 
+    final boolean hasGivenUp() {
+        return ended || call.hasGivenUp();
+    }
+
     final void request(int count) {
         call.request(count);
     }

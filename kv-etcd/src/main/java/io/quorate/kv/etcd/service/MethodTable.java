@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -50,16 +51,17 @@ final class MethodTable {
         }
 
         void reads(Function<Q, CompletableFuture<? extends Message>> handler) {
-            needs(request -> KvRole.READ, handler);
+            needs(request -> KvRole.READ, (request, hasGivenUp) -> handler.apply(request));
         }
 
-        void writes(Function<Q, CompletableFuture<? extends Message>> handler) {
+        /** Sets a handler that also gets the test {@link Call#hasGivenUp}. */
+        void writes(BiFunction<Q, BooleanSupplier, CompletableFuture<? extends Message>> handler) {
             needs(request -> KvRole.WRITE, handler);
         }
 
         void needs(
                 Function<Q, KvRole> role,
-                Function<Q, CompletableFuture<? extends Message>> handler) {
+                BiFunction<Q, BooleanSupplier, CompletableFuture<? extends Message>> handler) {
             opens(call -> request -> run(call, cast(request), role, handler));
         }
 
@@ -67,14 +69,14 @@ final class MethodTable {
                 Call call,
                 Q request,
                 Function<Q, KvRole> role,
-                Function<Q, CompletableFuture<? extends Message>> handler) {
+                BiFunction<Q, BooleanSupplier, CompletableFuture<? extends Message>> handler) {
             KvRole needed = role.apply(request);
             Optional<EtcdException> refusal = access.refusal(call, needed);
             if (refusal.isPresent()) {
                 call.fail(refusal.get());
                 return;
             }
-            handler.apply(request)
+            handler.apply(request, call::hasGivenUp)
                     .whenComplete(
                             Failures.reporting(
                                     (reply, failure) -> {

@@ -66,7 +66,7 @@ final class NodeMethods {
                         DefragmentRequest.getDefaultInstance(),
                         "maintenance/defragment")
                 .writes(
-                        request ->
+                        (request, hasGivenUp) ->
                                 CompletableFuture.completedFuture(
                                         DefragmentResponse.newBuilder()
                                                 .setHeader(store.header())

@@ -26,6 +26,7 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvNode;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * etcd's KV, Watch and Lease services at one node. It validates requests, but does not authorize
@@ -34,11 +35,18 @@ import java.util.concurrent.CompletableFuture;
  * <p>A future fails with an {@link EtcdException}. It completes on a thread of the store, which its
  * callbacks must not block. Until it completes, the store counts the reply against the node's
  * {@link BufferLimit}; the caller counts requests and unsent replies.
+ *
+ * <p>A write takes a test of whether its client has given up, which any thread may call. From then
+ * on the write is dropped, and its future fails, unless it may have reached a leader. Without the
+ * test, the client is {@link #PATIENT}.
  */
 public interface EtcdStore extends AutoCloseable {
 
     /** The maximum size of a request. */
     int REQUEST_BYTES_MAX = 3 << 19;
+
+    /** For the writes of a caller that never gives up. */
+    BooleanSupplier PATIENT = () -> false;
 
     /**
      * Starts the store of a front end on its own threads. {@code settings} has the values of {@link
@@ -72,20 +80,54 @@ public interface EtcdStore extends AutoCloseable {
 
     CompletableFuture<RangeResponse> range(RangeRequest request);
 
-    CompletableFuture<PutResponse> put(PutRequest request);
+    CompletableFuture<PutResponse> put(PutRequest request, BooleanSupplier hasGivenUp);
 
-    CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request);
+    default CompletableFuture<PutResponse> put(PutRequest request) {
+        return put(request, PATIENT);
+    }
 
-    CompletableFuture<TxnResponse> txn(TxnRequest request);
+    CompletableFuture<DeleteRangeResponse> deleteRange(
+            DeleteRangeRequest request, BooleanSupplier hasGivenUp);
 
-    CompletableFuture<CompactionResponse> compact(CompactionRequest request);
+    default CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request) {
+        return deleteRange(request, PATIENT);
+    }
 
-    CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request);
+    CompletableFuture<TxnResponse> txn(TxnRequest request, BooleanSupplier hasGivenUp);
 
-    CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request);
+    default CompletableFuture<TxnResponse> txn(TxnRequest request) {
+        return txn(request, PATIENT);
+    }
+
+    CompletableFuture<CompactionResponse> compact(
+            CompactionRequest request, BooleanSupplier hasGivenUp);
+
+    default CompletableFuture<CompactionResponse> compact(CompactionRequest request) {
+        return compact(request, PATIENT);
+    }
+
+    CompletableFuture<LeaseGrantResponse> leaseGrant(
+            LeaseGrantRequest request, BooleanSupplier hasGivenUp);
+
+    default CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request) {
+        return leaseGrant(request, PATIENT);
+    }
+
+    CompletableFuture<LeaseRevokeResponse> leaseRevoke(
+            LeaseRevokeRequest request, BooleanSupplier hasGivenUp);
+
+    default CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request) {
+        return leaseRevoke(request, PATIENT);
+    }
 
     /** Renews a lease once. Renewals complete in the order of their calls. */
-    CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(LeaseKeepAliveRequest request);
+    CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
+            LeaseKeepAliveRequest request, BooleanSupplier hasGivenUp);
+
+    default CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
+            LeaseKeepAliveRequest request) {
+        return leaseKeepAlive(request, PATIENT);
+    }
 
     CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(LeaseTimeToLiveRequest request);
 

@@ -17,6 +17,7 @@ import io.quorate.kv.etcd.v3.TxnResponse;
 import io.quorate.kv.protocol.batch.CallLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -103,9 +104,9 @@ final class KvCalls {
                                                 + ")")));
     }
 
-    CompletableFuture<PutResponse> put(PutRequest request) {
+    CompletableFuture<PutResponse> put(PutRequest request, BooleanSupplier hasGivenUp) {
         Request.Put put = KvRequests.of(request);
-        return routes.write(put)
+        return routes.write(put, hasGivenUp)
                 .thenCompose(
                         result ->
                                 ofWrite(
@@ -115,9 +116,10 @@ final class KvCalls {
                                                         result, Result.Stored.class))));
     }
 
-    CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request) {
+    CompletableFuture<DeleteRangeResponse> deleteRange(
+            DeleteRangeRequest request, BooleanSupplier hasGivenUp) {
         Request.Delete delete = KvRequests.of(request);
-        return routes.write(delete)
+        return routes.write(delete, hasGivenUp)
                 .thenCompose(
                         result -> {
                             Result.Deleted deleted =
@@ -130,12 +132,13 @@ final class KvCalls {
                         });
     }
 
-    CompletableFuture<TxnResponse> txn(TxnRequest request) {
+    CompletableFuture<TxnResponse> txn(TxnRequest request, BooleanSupplier hasGivenUp) {
         Request.Txn txn = KvRequests.of(request);
         Function<Result, CompletableFuture<TxnResponse>> respond =
                 result -> responses.of(txn, Errors.unlessRefused(result, Result.Branch.class));
         if (!KvRequests.isReadOnly(request)) {
-            return routes.write(txn).thenCompose(result -> ofWrite(respond.apply(result)));
+            return routes.write(txn, hasGivenUp)
+                    .thenCompose(result -> ofWrite(respond.apply(result)));
         }
         boolean isSerializable = KvRequests.isSerializable(request);
         return read(
@@ -144,8 +147,9 @@ final class KvCalls {
                 READ_ATTEMPTS);
     }
 
-    CompletableFuture<CompactionResponse> compact(CompactionRequest request) {
-        return routes.write(new Request.Compact(request.getRevision()))
+    CompletableFuture<CompactionResponse> compact(
+            CompactionRequest request, BooleanSupplier hasGivenUp) {
+        return routes.write(new Request.Compact(request.getRevision()), hasGivenUp)
                 .thenCompose(
                         result -> {
                             long revision =

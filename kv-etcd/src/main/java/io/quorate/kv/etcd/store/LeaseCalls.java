@@ -15,6 +15,7 @@ import io.quorate.kv.etcd.v3.LeaseTimeToLiveRequest;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** The calls of etcd's Lease service. */
 final class LeaseCalls {
@@ -27,8 +28,9 @@ final class LeaseCalls {
         this.revisions = revisions;
     }
 
-    CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request) {
-        return routes.write(new Request.Grant(request.getID(), request.getTTL()))
+    CompletableFuture<LeaseGrantResponse> grant(
+            LeaseGrantRequest request, BooleanSupplier hasGivenUp) {
+        return routes.write(new Request.Grant(request.getID(), request.getTTL()), hasGivenUp)
                 .thenApply(result -> Errors.unlessRefused(result, Result.Lease.class))
                 .thenApply(
                         lease ->
@@ -39,8 +41,9 @@ final class LeaseCalls {
                                         .build());
     }
 
-    CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request) {
-        return routes.write(new Request.Revoke(request.getID()))
+    CompletableFuture<LeaseRevokeResponse> revoke(
+            LeaseRevokeRequest request, BooleanSupplier hasGivenUp) {
+        return routes.write(new Request.Revoke(request.getID()), hasGivenUp)
                 .thenCompose(
                         result ->
                                 Errors.unlessRefused(result, Result.Done.class).isFinished()
@@ -54,8 +57,9 @@ final class LeaseCalls {
                                         .build());
     }
 
-    CompletableFuture<LeaseKeepAliveResponse> keepAlive(LeaseKeepAliveRequest request) {
-        return routes.renew(new Request.Renew(request.getID()))
+    CompletableFuture<LeaseKeepAliveResponse> keepAlive(
+            LeaseKeepAliveRequest request, BooleanSupplier hasGivenUp) {
+        return routes.renew(new Request.Renew(request.getID()), hasGivenUp)
                 .thenApply(
                         result ->
                                 LeaseKeepAliveResponse.newBuilder()

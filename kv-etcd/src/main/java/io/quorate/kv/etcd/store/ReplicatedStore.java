@@ -31,6 +31,7 @@ import io.quorate.kv.protocol.KvNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +89,7 @@ final class ReplicatedStore implements EtcdStore {
         if (due > 0 && compaction.isDone() && hasLeader()) {
             // Another node may compact first, or the call may fail. The next tick checks again.
             LOG.debug("compacting the history before revision {}", due);
-            compaction = routes.write(new Request.Compact(due));
+            compaction = routes.write(new Request.Compact(due), PATIENT);
         }
     }
 
@@ -120,38 +121,43 @@ final class ReplicatedStore implements EtcdStore {
     }
 
     @Override
-    public CompletableFuture<PutResponse> put(PutRequest request) {
-        return checked(request, keys::put);
+    public CompletableFuture<PutResponse> put(PutRequest request, BooleanSupplier hasGivenUp) {
+        return checked(request, valid -> keys.put(valid, hasGivenUp));
     }
 
     @Override
-    public CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request) {
-        return checked(request, keys::deleteRange);
+    public CompletableFuture<DeleteRangeResponse> deleteRange(
+            DeleteRangeRequest request, BooleanSupplier hasGivenUp) {
+        return checked(request, valid -> keys.deleteRange(valid, hasGivenUp));
     }
 
     @Override
-    public CompletableFuture<TxnResponse> txn(TxnRequest request) {
-        return checked(request, keys::txn);
+    public CompletableFuture<TxnResponse> txn(TxnRequest request, BooleanSupplier hasGivenUp) {
+        return checked(request, valid -> keys.txn(valid, hasGivenUp));
     }
 
     @Override
-    public CompletableFuture<CompactionResponse> compact(CompactionRequest request) {
-        return keys.compact(request);
+    public CompletableFuture<CompactionResponse> compact(
+            CompactionRequest request, BooleanSupplier hasGivenUp) {
+        return keys.compact(request, hasGivenUp);
     }
 
     @Override
-    public CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request) {
-        return leases.grant(request);
+    public CompletableFuture<LeaseGrantResponse> leaseGrant(
+            LeaseGrantRequest request, BooleanSupplier hasGivenUp) {
+        return leases.grant(request, hasGivenUp);
     }
 
     @Override
-    public CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request) {
-        return leases.revoke(request);
+    public CompletableFuture<LeaseRevokeResponse> leaseRevoke(
+            LeaseRevokeRequest request, BooleanSupplier hasGivenUp) {
+        return leases.revoke(request, hasGivenUp);
     }
 
     @Override
-    public CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(LeaseKeepAliveRequest request) {
-        return leases.keepAlive(request);
+    public CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
+            LeaseKeepAliveRequest request, BooleanSupplier hasGivenUp) {
+        return leases.keepAlive(request, hasGivenUp);
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * thread may submit; results complete on the loop.
  *
  * <p>A request counts against the node's memory budget for clients until its result is complete,
- * since it stays in the queue even if its client cancels the call.
+ * since it stays in the queue even if its client gives up. It is dropped when its turn comes.
  */
 final class RequestBatcher {
 
@@ -45,16 +46,18 @@ final class RequestBatcher {
     /** Where batches go. */
     interface Destination {
         /** Makes one call with the encoded requests. The stage completes on the loop. */
-        CompletionStage<Reply> call(byte[] requests);
+        CompletionStage<Reply> call(RequestBatch requests);
     }
 
     private final class Job {
         final Bytes request;
+        final BooleanSupplier hasGivenUp;
         final CompletableFuture<Result> result = new CompletableFuture<>();
         boolean goesAlone;
 
-        Job(Bytes request) {
+        Job(Bytes request, BooleanSupplier hasGivenUp) {
             this.request = request;
+            this.hasGivenUp = hasGivenUp;
         }
 
         long heapBytes() {
@@ -69,6 +72,40 @@ final class RequestBatcher {
         void fail(EtcdException error) {
             memory.add(-heapBytes());
             result.completeExceptionally(error);
+        }
+    }
+
+    /** The jobs that are {@link #inFlight}. */
+    private final class InFlight implements RequestBatch {
+
+        @Override
+        public byte[] encode() {
+            int bytes = 0;
+            for (Job job : inFlight) {
+                bytes += job.request.size();
+            }
+            ByteBuffer out = ByteBuffer.allocate(bytes);
+            inFlight.forEach(job -> job.request.copyTo(out));
+            return out.array();
+        }
+
+        @Override
+        public boolean dropAbandoned() {
+            List<Job> all = inFlight;
+            inFlight = new ArrayList<>(all.size());
+            for (Job job : all) {
+                if (job.hasGivenUp.getAsBoolean()) {
+                    job.fail(Errors.timedOut());
+                } else {
+                    inFlight.add(job);
+                }
+            }
+            return inFlight.size() < all.size();
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return inFlight.stream().allMatch(job -> job.hasGivenUp.getAsBoolean());
         }
     }
 
@@ -107,7 +144,12 @@ final class RequestBatcher {
 
     /** Submits a client's request, or refuses it if the memory for clients is used up. */
     CompletableFuture<Result> offer(Request request) {
-        Job job = new Job(request.encode());
+        return offer(request, EtcdStore.PATIENT);
+    }
+
+    /** Like {@link #offer(Request)}, for a write that is dropped if its client gives up in time. */
+    CompletableFuture<Result> offer(Request request, BooleanSupplier hasGivenUp) {
+        Job job = new Job(request.encode(), hasGivenUp);
         return memory.tryAdd(job.heapBytes())
                 ? enqueue(job)
                 : CompletableFuture.failedFuture(EtcdException.tooManyRequests());
@@ -115,7 +157,7 @@ final class RequestBatcher {
 
     /** Submits a request that continues work which has begun, and so must not be refused. */
     CompletableFuture<Result> submit(Request request) {
-        Job job = new Job(request.encode());
+        Job job = new Job(request.encode(), EtcdStore.PATIENT);
         memory.add(job.heapBytes());
         return enqueue(job);
     }
@@ -165,14 +207,7 @@ final class RequestBatcher {
         }
         isAwake.set(true);
         inFlight = gather();
-        int bytes = 0;
-        for (Job job : inFlight) {
-            bytes += job.request.size();
-        }
-        byte[] requests = new byte[bytes];
-        ByteBuffer out = ByteBuffer.wrap(requests);
-        inFlight.forEach(job -> job.request.copyTo(out));
-        destination.call(requests).whenComplete(Failures.reporting(this::finish));
+        destination.call(new InFlight()).whenComplete(Failures.reporting(this::finish));
         return true;
     }
 

@@ -11,6 +11,7 @@ import io.quorate.kv.etcd.program.Summary;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.batch.BatchedWrite;
 import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.v1.ProgramCall;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -53,30 +55,32 @@ final class Routes {
         this.calls = new ProgramCalls(node.service(), loops.calls());
         ProgramCalls renewing = new ProgramCalls(node.service(), loops.calls());
         ProgramCalls scanning = new ProgramCalls(node.service(), loops.scans());
-        this.writes = viaLeader(loops.calls(), EtcdProgram.WRITE, calls::write);
-        this.renewals = viaLeader(loops.calls(), EtcdProgram.WRITE, renewing::write);
-        this.gets = viaLeader(loops.calls(), EtcdProgram.READ, calls::query);
-        this.scans = viaLeader(loops.scans(), EtcdProgram.READ, scanning::query);
-        this.comparisons = viaLeader(loops.scans(), EtcdProgram.READ, scanning::search);
-        this.confirmations = viaLeader(loops.scans(), EtcdProgram.READ, scanning::query);
+        this.writes = writing(loops.calls(), calls);
+        this.renewals = writing(loops.calls(), renewing);
+        this.gets = reading(loops.calls(), calls::query);
+        this.scans = reading(loops.scans(), scanning::query);
+        this.comparisons = reading(loops.scans(), scanning::search);
+        this.confirmations = reading(loops.scans(), scanning::query);
         this.staleReads = local(loops.scans(), KvNode.QueryPool.READS);
         this.laterParts = local(loops.scans(), KvNode.QueryPool.READS);
         this.watches = local(loops.watches(), KvNode.QueryPool.WATCHES);
     }
 
+    private RequestBatcher writing(CallLoop loop, ProgramCalls program) {
+        return viaLeader(loop, requests -> program.write(new Write(requests)));
+    }
+
+    private RequestBatcher reading(
+            CallLoop loop, Function<ProgramCall, CompletionStage<ByteString>> program) {
+        return viaLeader(loop, requests -> program.apply(call(EtcdProgram.READ, requests)));
+    }
+
     private RequestBatcher viaLeader(
-            CallLoop loop, Bytes kind, Function<ProgramCall, CompletionStage<ByteString>> program) {
-        ByteString first = ByteString.copyFrom(kind.asByteBuffer());
+            CallLoop loop, Function<RequestBatch, CompletionStage<ByteString>> program) {
         return batcher(
                 loop,
                 requests ->
-                        program.apply(
-                                        ProgramCall.newBuilder()
-                                                .setProgram(EtcdProgram.NAME)
-                                                .addArguments(first)
-                                                .addArguments(
-                                                        UnsafeByteOperations.unsafeWrap(requests))
-                                                .build())
+                        program.apply(requests)
                                 .thenApply(
                                         reply ->
                                                 decode(
@@ -84,11 +88,38 @@ final class Routes {
                                                         revisions::observeLinearizable)));
     }
 
+    private record Write(RequestBatch requests) implements BatchedWrite {
+
+        @Override
+        public ProgramCall call() {
+            return Routes.call(EtcdProgram.WRITE, requests);
+        }
+
+        @Override
+        public boolean dropAbandoned() {
+            return requests.dropAbandoned();
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return requests.isAbandoned();
+        }
+    }
+
+    private static ProgramCall call(Bytes kind, RequestBatch requests) {
+        return ProgramCall.newBuilder()
+                .setProgram(EtcdProgram.NAME)
+                .addArguments(Messages.proto(kind))
+                .addArguments(UnsafeByteOperations.unsafeWrap(requests.encode()))
+                .build();
+    }
+
     private RequestBatcher local(CallLoop loop, KvNode.QueryPool pool) {
         return batcher(
                 loop,
                 requests -> {
-                    List<Bytes> arguments = List.of(EtcdProgram.READ, Bytes.wrap(requests));
+                    List<Bytes> arguments =
+                            List.of(EtcdProgram.READ, Bytes.wrap(requests.encode()));
                     return node.queryLocally(
                                     new io.quorate.kv.ProgramCall(EtcdProgram.NAME, arguments),
                                     pool)
@@ -114,8 +145,8 @@ final class Routes {
         callLoop.execute(calls::prepareWrites);
     }
 
-    CompletableFuture<Result> write(Request request) {
-        return writes.offer(request);
+    CompletableFuture<Result> write(Request request, BooleanSupplier hasGivenUp) {
+        return writes.offer(request, hasGivenUp);
     }
 
     /**
@@ -129,8 +160,8 @@ final class Routes {
     /**
      * Renews a lease. Renewals have their own batcher, since a long deletion holds up other writes.
      */
-    CompletableFuture<Result> renew(Request.Renew request) {
-        return renewals.offer(request);
+    CompletableFuture<Result> renew(Request.Renew request, BooleanSupplier hasGivenUp) {
+        return renewals.offer(request, hasGivenUp);
     }
 
     /** A linearizable read. */

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +18,21 @@ import org.jspecify.annotations.Nullable;
  * first reply counts.
  *
  * <p>A write fails with an unknown outcome unless every attempt was refused, or a refusal was
- * stored in the session as the write's result.
+ * stored in the session as the write's result. It is not repeated once no client waits for it.
  */
 final class HedgedCall<A> {
 
     static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** The code of the failure of a call that no client waits for. No client gets it. */
+    private static final String ABANDONED = "ABANDONED";
+
     private static final long HEDGE_DELAY_MILLIS = 500;
     private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(20));
 
     private static final Set<String> PERMANENT =
             Set.of(
+                    ABANDONED,
                     KvErrorCode.SESSION_EXPIRED,
                     KvErrorCode.SEQUENCE_ERROR,
                     KvErrorCode.PROGRAM_MISSING,
@@ -43,8 +47,23 @@ final class HedgedCall<A> {
                     .setMessage("no majority has answered")
                     .build();
 
+    /** Makes the attempts of a call. */
+    interface Attempts<A> {
+
+        CompletionStage<A> send();
+
+        /**
+         * Runs before each attempt, and returns whether a client still waits for the call.
+         *
+         * @param mayHaveRun whether an earlier attempt may take effect, or has
+         */
+        default boolean prepare(boolean mayHaveRun) {
+            return true;
+        }
+    }
+
     private final CallLoop loop;
-    private final Supplier<CompletionStage<A>> call;
+    private final Attempts<A> call;
     private final boolean writes;
     private final long hedgeDelayMillis;
     private final long startNanos;
@@ -61,7 +80,7 @@ final class HedgedCall<A> {
 
     private HedgedCall(
             CallLoop loop,
-            Supplier<CompletionStage<A>> call,
+            Attempts<A> call,
             boolean writes,
             long hedgeDelayMillis,
             Duration unknownTimeout) {
@@ -74,7 +93,7 @@ final class HedgedCall<A> {
     }
 
     /** Runs a call that changes no user data, so its outcome is never unknown. */
-    static <A> CompletionStage<A> readOnly(CallLoop loop, Supplier<CompletionStage<A>> call) {
+    static <A> CompletionStage<A> readOnly(CallLoop loop, Attempts<A> call) {
         return new HedgedCall<>(loop, call, false, HEDGE_DELAY_MILLIS, TIMEOUT).start();
     }
 
@@ -82,13 +101,12 @@ final class HedgedCall<A> {
      * Runs a read that may take long. It is not hedged, since a second attempt would only slow it
      * down.
      */
-    static <A> CompletionStage<A> slow(CallLoop loop, Supplier<CompletionStage<A>> call) {
+    static <A> CompletionStage<A> slow(CallLoop loop, Attempts<A> call) {
         return new HedgedCall<>(loop, call, false, TIMEOUT.toMillis(), TIMEOUT).start();
     }
 
     /** Runs a write that carries a session id and a sequence number. */
-    static <A> CompletionStage<A> write(
-            CallLoop loop, Duration unknownTimeout, Supplier<CompletionStage<A>> call) {
+    static <A> CompletionStage<A> write(CallLoop loop, Duration unknownTimeout, Attempts<A> call) {
         return new HedgedCall<>(loop, call, true, HEDGE_DELAY_MILLIS, unknownTimeout).start();
     }
 
@@ -115,9 +133,17 @@ final class HedgedCall<A> {
                                             + "; see 'quorate status'"));
             return;
         }
+        if (!call.prepare(isOutcomeUnknown())) {
+            fail(
+                    ErrorDetail.newBuilder()
+                            .setCode(ABANDONED)
+                            .setMessage("its clients have given up")
+                            .setOutcomeUnknown(isOutcomeUnknown()));
+            return;
+        }
         unanswered++;
         attemptAfter(hedgeDelayMillis * unanswered);
-        call.get().whenCompleteAsync(this::onResponse, loop);
+        call.send().whenCompleteAsync(this::onResponse, loop);
     }
 
     private void attemptAfter(long millis) {

@@ -16,6 +16,7 @@ import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls programs, with retries for up to 10 s. Call it only on its {@link CallLoop}, where the
@@ -93,8 +94,11 @@ public final class ProgramCalls {
                         });
     }
 
-    /** Runs a call that may write. It goes through the replicated log. */
-    public CompletionStage<ByteString> write(ProgramCall call) {
+    /**
+     * Runs a call that may write. It goes through the replicated log, and the reply is that for the
+     * requests that were not dropped. It fails once the write is abandoned.
+     */
+    public CompletionStage<ByteString> write(BatchedWrite call) {
         if (session == NO_SESSION
                 || loop.nanoTime() - renewedNanos > SESSION_TIMEOUT.toNanos() / 2) {
             return inNewSession(call);
@@ -113,7 +117,7 @@ public final class ProgramCalls {
                         });
     }
 
-    private CompletionStage<ByteString> inNewSession(ProgramCall call) {
+    private CompletionStage<ByteString> inNewSession(BatchedWrite call) {
         return openSession()
                 .thenCompose(
                         opened -> {
@@ -138,27 +142,60 @@ public final class ProgramCalls {
         renewedNanos = loop.nanoTime();
     }
 
-    /**
-     * Sends a write in the session. The request acknowledges all earlier sequence numbers, which
-     * makes the session reject them from then on. So an earlier write that was given up cannot take
-     * effect after this write.
-     */
-    private CompletionStage<ByteString> inSession(ProgramCall call) {
-        sequence++;
-        WriteRequest request =
-                WriteRequest.newBuilder()
-                        .setProgramCall(call)
-                        .setSession(
-                                SessionCall.newBuilder()
-                                        .setSession(session)
-                                        .setSequence(sequence)
-                                        .setAcknowledged(sequence - 1))
-                        .build();
-        return HedgedCall.write(loop, unknownTimeout, () -> service.call(KvMethod.WRITE, request))
+    private CompletionStage<ByteString> inSession(BatchedWrite write) {
+        return HedgedCall.write(loop, unknownTimeout, new WriteAttempts(write))
                 .thenApply(
                         reply -> {
                             renewedNanos = loop.nanoTime();
                             return reply.getReply();
                         });
+    }
+
+    /**
+     * The attempts of a write in the session.
+     *
+     * <p>Invariant: a sequence number stands for one set of requests, and a write gets another set
+     * and number only while all its attempts were refused.
+     */
+    private final class WriteAttempts implements HedgedCall.Attempts<WriteReply> {
+        private final BatchedWrite write;
+        private @Nullable WriteRequest request;
+
+        WriteAttempts(BatchedWrite write) {
+            this.write = write;
+        }
+
+        @Override
+        public boolean prepare(boolean mayHaveRun) {
+            if (!mayHaveRun && write.dropAbandoned()) {
+                request = null;
+            }
+            return !write.isAbandoned();
+        }
+
+        @Override
+        public CompletionStage<WriteReply> send() {
+            if (request == null) {
+                request = numbered(write.call());
+            }
+            return service.call(KvMethod.WRITE, request);
+        }
+    }
+
+    /**
+     * The next request of the session. It acknowledges all earlier sequence numbers, which makes
+     * the session reject them from then on. So an earlier write that was given up cannot take
+     * effect after this write.
+     */
+    private WriteRequest numbered(ProgramCall call) {
+        sequence++;
+        return WriteRequest.newBuilder()
+                .setProgramCall(call)
+                .setSession(
+                        SessionCall.newBuilder()
+                                .setSession(session)
+                                .setSequence(sequence)
+                                .setAcknowledged(sequence - 1))
+                .build();
     }
 }

@@ -2,7 +2,10 @@ package io.quorate.kv.protocol.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** The session of writes, on a service that answers when the test lets it. */
 class ProgramCallsTest {
 
-    private static final ProgramCall CALL = ProgramCall.getDefaultInstance();
+    private final Batch batch = new Batch();
 
     private final HeldService service = new HeldService();
     private final ProgramCalls calls = new ProgramCalls(service, service);
@@ -32,7 +35,7 @@ class ProgramCallsTest {
         calls.prepareWrites();
         service.answer(0, 7);
 
-        calls.write(CALL);
+        calls.write(batch);
 
         assertThat(service.sessionOf(1)).isEqualTo(numbered(7, 1));
     }
@@ -40,7 +43,7 @@ class ProgramCallsTest {
     @Test
     void writeDoesNotWaitForThePreparedSession() {
         calls.prepareWrites();
-        calls.write(CALL);
+        calls.write(batch);
         service.answer(1, 8);
 
         assertThat(service.sessionOf(2)).isEqualTo(numbered(8, 1));
@@ -50,14 +53,85 @@ class ProgramCallsTest {
     @Test
     void preparedSessionDoesNotReplaceOneInUse() {
         calls.prepareWrites();
-        calls.write(CALL);
+        calls.write(batch);
         service.answer(1, 8);
         service.answer(0, 7);
         service.answer(2, 9);
 
-        calls.write(CALL);
+        calls.write(batch);
 
         assertThat(service.sessionOf(3)).isEqualTo(numbered(8, 2));
+    }
+
+    /** Sends the batch in the session 7, as the service's request 1. */
+    private CompletionStage<ByteString> sendInSession() {
+        CompletionStage<ByteString> write = calls.write(batch);
+        service.answer(0, 7);
+        return write;
+    }
+
+    @Test
+    void refusedWriteIsRepeatedWithoutItsAbandonedRequestsUnderANewNumber() {
+        sendInSession();
+        batch.abandoned.add("a");
+
+        service.fail(1, false);
+        service.timer.run();
+
+        assertThat(service.requests.get(2).getProgramCall().getProgram()).isEqualTo("b");
+        assertThat(service.sessionOf(2)).isEqualTo(numbered(7, 2));
+    }
+
+    @Test
+    void writeThatMayHaveRunIsRepeatedUnchanged() {
+        sendInSession();
+        batch.abandoned.add("a");
+
+        service.timer.run();
+        service.fail(2, false);
+        service.timer.run();
+        service.fail(1, true);
+        service.fail(3, false);
+        service.timer.run();
+
+        assertThat(service.requests.subList(1, 5)).containsOnly(service.requests.get(1));
+    }
+
+    @Test
+    void writeThatNobodyAwaitsIsNotRepeated() {
+        CompletionStage<ByteString> write = sendInSession();
+        batch.abandoned.addAll(List.of("a", "b"));
+
+        service.fail(1, true);
+        service.timer.run();
+
+        assertThat(service.requests).hasSize(2);
+        assertThat(
+                        write.handle(
+                                (reply, failure) ->
+                                        KvFailure.of(failure).detail().getOutcomeUnknown()))
+                .isCompletedWithValue(true);
+    }
+
+    /** Two requests, whose names stand in place of the program's. */
+    private static final class Batch implements BatchedWrite {
+        final List<String> requests = new ArrayList<>(List.of("a", "b"));
+        final List<String> abandoned = new ArrayList<>();
+
+        @Override
+        public ProgramCall call() {
+            return ProgramCall.newBuilder().setProgram(String.join("", requests)).build();
+        }
+
+        @Override
+        public boolean dropAbandoned() {
+            return requests.removeAll(abandoned);
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return abandoned.containsAll(requests);
+        }
     }
 
     private static SessionCall numbered(long session, long sequence) {
@@ -72,6 +146,15 @@ class ProgramCallsTest {
     private static final class HeldService implements KvService, CallLoop {
         private final List<WriteRequest> requests = new ArrayList<>();
         private final List<CompletableFuture<Message>> replies = new ArrayList<>();
+
+        /** The task that was scheduled last. */
+        private Runnable timer = () -> {};
+
+        void fail(int request, boolean isUnknown) {
+            replies.get(request)
+                    .completeExceptionally(
+                            KvFailure.answer(KvErrorCode.UNAVAILABLE, "", isUnknown));
+        }
 
         void answer(int request, long version) {
             replies.get(request).complete(WriteReply.newBuilder().setVersion(version).build());
@@ -105,6 +188,7 @@ class ProgramCallsTest {
 
         @Override
         public Future<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            timer = task;
             return new CompletableFuture<>();
         }
 

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.batch;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorate.kv.protocol.batch.BatchedWrite;
 import io.quorate.kv.resp.data.Access;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.UnitResult;
@@ -12,7 +13,10 @@ import java.util.Collections;
 import java.util.List;
 
 /** The jobs that are sent together in one program call, and the pipelines that they come from. */
-final class Batch {
+final class Batch implements BatchedWrite {
+
+    private static final String DROPPED =
+            "the command was dropped, since the client closed its side of the connection during an outage";
 
     /** A pipeline that has jobs in this batch. {@code end} is the index after its last job. */
     private record Share(Pipeline pipeline, int end) {}
@@ -60,7 +64,38 @@ final class Batch {
         return shares.stream().map(Share::pipeline).toList();
     }
 
-    ProgramCall call() {
+    @Override
+    public boolean isAbandoned() {
+        return shares.stream().allMatch(share -> share.pipeline().isAbandoned());
+    }
+
+    /** Refuses the jobs of the abandoned pipelines, since a client may still read replies. */
+    @Override
+    public boolean dropAbandoned() {
+        if (shares.stream().noneMatch(share -> share.pipeline().isAbandoned())) {
+            return false;
+        }
+        List<Job> formerJobs = List.copyOf(jobs);
+        List<Share> formerShares = List.copyOf(shares);
+        jobs.clear();
+        shares.clear();
+        int start = 0;
+        for (Share share : formerShares) {
+            List<Job> own = formerJobs.subList(start, share.end());
+            start = share.end();
+            if (share.pipeline().isAbandoned()) {
+                own.forEach(job -> job.refuse(RespError.outage(DROPPED)));
+                share.pipeline().resume();
+            } else {
+                jobs.addAll(own);
+                shares.add(new Share(share.pipeline(), jobs.size()));
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public ProgramCall call() {
         byte[] units = new byte[jobs.stream().mapToInt(job -> job.unit().length).sum()];
         ByteBuffer out = ByteBuffer.wrap(units);
         jobs.forEach(job -> out.put(job.unit()));

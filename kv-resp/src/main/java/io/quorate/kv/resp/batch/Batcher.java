@@ -12,7 +12,6 @@ import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.wire.RespError;
 import io.quorate.kv.resp.wire.Text;
 import io.quorate.kv.v1.ErrorDetail;
-import io.quorate.kv.v1.ProgramCall;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -35,7 +34,7 @@ final class Batcher {
     private final BatchPacer pacer;
     private final Access access;
     private final int bytesMax;
-    private final Function<ProgramCall, CompletionStage<ByteString>> program;
+    private final Function<Batch, CompletionStage<ByteString>> program;
     private final Deque<Pipeline> waiting = new ArrayDeque<>();
 
     /**
@@ -48,7 +47,7 @@ final class Batcher {
             CallLoop loop,
             Access access,
             int bytesMax,
-            Function<ProgramCall, CompletionStage<ByteString>> program) {
+            Function<Batch, CompletionStage<ByteString>> program) {
         this.pacer = new BatchPacer(loop, this::send);
         this.access = access;
         this.bytesMax = bytesMax;
@@ -76,7 +75,7 @@ final class Batcher {
         if (batch.size() == 0) {
             return false;
         }
-        program.apply(batch.call()).whenComplete((reply, failure) -> finish(batch, reply, failure));
+        program.apply(batch).whenComplete((reply, failure) -> finish(batch, reply, failure));
         return true;
     }
 

@@ -16,6 +16,7 @@ public final class Batchers {
 
     private static final int BATCH_BYTES_MAX = 512 << 10;
 
+    private final Outages outages;
     private final Batcher writes;
     private final Batcher reads;
     private final Batcher searches;
@@ -38,14 +39,21 @@ public final class Batchers {
             BiFunction<KvService, CallLoop, ProgramCalls> kind) {
         CallLoop loop = CallLoop.of(executor, () -> executor.ticker().nanoTime());
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
-        ProgramCalls calls = kind.apply(node.service(), loop);
+        this.outages = new Outages(node);
+        ProgramCalls calls = kind.apply(outages, loop);
         this.writes = new Batcher(loop, Access.WRITE, bytesMax, calls::write);
-        this.reads = new Batcher(loop, Access.READ, bytesMax, calls::query);
-        this.searches = new Batcher(loop, Access.SEARCH, bytesMax, calls::search);
+        this.reads = new Batcher(loop, Access.READ, bytesMax, batch -> calls.query(batch.call()));
+        this.searches =
+                new Batcher(loop, Access.SEARCH, bytesMax, batch -> calls.search(batch.call()));
     }
 
     public boolean isWriting() {
         return writes.isBusy();
+    }
+
+    /** See {@link Outages#count}. */
+    long outages() {
+        return outages.count();
     }
 
     void enter(Pipeline pipeline, Access access) {

@@ -30,6 +30,11 @@ public final class Pipeline {
          * for that.
          */
         void abandon();
+
+        /** Whether the client has closed the connection, or its own half of it. */
+        default boolean isGone() {
+            return false;
+        }
     }
 
     private final Batchers batchers;
@@ -37,9 +42,14 @@ public final class Pipeline {
     private final Deque<Job> jobs = new ArrayDeque<>();
     private long bytes;
     private boolean scheduled;
+    private boolean isAbandoned;
     private boolean heavy;
 
+    /** The count of outages when the pipeline began its present run of jobs. */
+    private long outagesBefore;
+
     public Pipeline(Batchers batchers, Owner owner) {
+        this.outagesBefore = batchers.outages();
         this.batchers = batchers;
         this.owner = owner;
     }
@@ -63,6 +73,9 @@ public final class Pipeline {
     }
 
     public void add(Job job) {
+        if (jobs.isEmpty() && !owner.isGone()) {
+            outagesBefore = batchers.outages();
+        }
         heavy &= !jobs.isEmpty();
         jobs.add(job);
         bytes += job.bytes();
@@ -129,6 +142,16 @@ public final class Pipeline {
      */
     void markHeavy() {
         heavy = true;
+    }
+
+    /**
+     * Whether the client counts as having given up its writes. A closed connection alone does not
+     * show that, since clients send commands and close at once. So the jobs must also have waited
+     * during an outage. Once true, it stays so, and no write runs after one that was dropped.
+     */
+    boolean isAbandoned() {
+        isAbandoned |= batchers.outages() != outagesBefore && owner.isGone();
+        return isAbandoned;
     }
 
     void resume() {
