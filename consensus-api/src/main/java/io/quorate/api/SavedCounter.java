@@ -1,0 +1,46 @@
+package io.quorate.api;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * A counter as a backup has it, such as the newest version or fencing token. The group went on
+ * counting after the backup, so a restored group must skip numbers that it knows nothing about.
+ *
+ * <p>Time bounds them: a restored counter continues at the number of microseconds since 2025, or
+ * above. So it is also above the counters of all groups that were restored earlier, from any
+ * backup, unless one has counted more than a million a second on average. It stays below
+ * 2<sup>53</sup>, up to which JSON numbers are exact, for more than two centuries.
+ *
+ * @param value the highest number that was given out before the backup
+ * @param timeMillis the Unix time at which the counter had this value; 0 if it is unknown
+ */
+public record SavedCounter(long value, long timeMillis) {
+
+    private static final long COUNTS_PER_MILLI = 1_000;
+    private static final long FIRST_MILLIS = Instant.parse("2025-01-01T00:00:00Z").toEpochMilli();
+    private static final long LAST_MILLIS = Instant.parse("2250-01-01T00:00:00Z").toEpochMilli();
+    private static final long YEAR_MILLIS = Duration.ofDays(365).toMillis();
+
+    /**
+     * The first number to give out after a restore. All replicas must get the same one, so take the
+     * time from a command.
+     *
+     * @param nowMillis the Unix time at which the restored group begins to serve. If it is before
+     *     the backup or implausible, a clock is wrong, and the backup counts as at least a year old
+     */
+    public long resumeAt(long nowMillis) {
+        long savedMillis = isPlausible(timeMillis) ? timeMillis : FIRST_MILLIS;
+        long elapsedMillis = nowMillis - savedMillis;
+        if (elapsedMillis < 0 || !isPlausible(nowMillis)) {
+            // The remainder grows with the wrong clock, so that a later restore still skips more.
+            elapsedMillis = YEAR_MILLIS + Math.floorMod(elapsedMillis, YEAR_MILLIS);
+        }
+        long saved = Math.max(value, (savedMillis - FIRST_MILLIS) * COUNTS_PER_MILLI);
+        return Math.addExact(saved, elapsedMillis * COUNTS_PER_MILLI + 1);
+    }
+
+    private static boolean isPlausible(long millis) {
+        return millis >= FIRST_MILLIS && millis <= LAST_MILLIS;
+    }
+}
