@@ -8,14 +8,14 @@ public sealed interface KvOutcome {
     /**
      * The operation succeeded.
      *
-     * @param version the operation's position in the log
+     * @param version the operation's version
      */
     record Done(long version) implements KvOutcome {}
 
     /**
      * A program was run.
      *
-     * @param version the call's position in the log
+     * @param version the call's version
      * @param reply what the program returned
      */
     record Replied(long version, Bytes reply) implements KvOutcome {}

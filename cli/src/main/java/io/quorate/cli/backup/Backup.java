@@ -10,6 +10,7 @@ import io.quorate.kv.KvSnapshotFormat;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -91,7 +92,8 @@ public final class Backup {
         try (InputStream in = Files.newInputStream(file)) {
             HashingOutputStream hashed =
                     new HashingOutputStream(BackupFormat.HASH, OutputStream.nullOutputStream());
-            if (copy(ByteStreams.limit(in, hashedBytes), hashed, progress) < hashedBytes) {
+            if (new Reporting(ByteStreams.limit(in, hashedBytes), progress).transferTo(hashed)
+                    < hashedBytes) {
                 throw damaged(file, "its length");
             }
             if (!Arrays.equals(in.readAllBytes(), hashed.hash().asBytes())) {
@@ -100,24 +102,12 @@ public final class Backup {
         }
     }
 
-    /** Copies a stream, reports the bytes copied so far after each chunk, and returns the total. */
-    static long copy(InputStream from, OutputStream to, LongConsumer progress) throws IOException {
-        byte[] chunk = new byte[CHUNK_BYTES];
-        long copied = 0;
-        for (int read = from.read(chunk); read > 0; read = from.read(chunk)) {
-            to.write(chunk, 0, read);
-            copied += read;
-            progress.accept(copied);
-        }
-        return copied;
-    }
-
     /**
      * Parses the state to check its format. A valid checksum is not enough, since another version
      * of Quorate may have written the state in another format.
      */
     private void checkState() throws IOException {
-        try (InputStream in = state()) {
+        try (InputStream in = state(done -> {})) {
             KvSnapshotFormat.read(
                     header.getPosition(),
                     in,
@@ -138,15 +128,41 @@ public final class Backup {
         }
     }
 
-    /** Opens a stream of the state, which ends before the checksum. */
-    InputStream state() throws IOException {
-        InputStream in = new BufferedInputStream(Files.newInputStream(file), CHUNK_BYTES);
+    /**
+     * Opens a stream of the state, which ends before the checksum.
+     *
+     * @param progress receives the number of bytes read so far
+     */
+    InputStream state(LongConsumer progress) throws IOException {
+        InputStream in = Files.newInputStream(file);
         try {
             in.skipNBytes(stateOffset);
         } catch (IOException e) {
             in.close();
             throw e;
         }
-        return ByteStreams.limit(in, header.getSize());
+        return new BufferedInputStream(
+                new Reporting(ByteStreams.limit(in, header.getSize()), progress), CHUNK_BYTES);
+    }
+
+    /** Reports the number of bytes read so far, after each chunk. */
+    private static final class Reporting extends FilterInputStream {
+        private final LongConsumer progress;
+        private long total;
+
+        Reporting(InputStream in, LongConsumer progress) {
+            super(in);
+            this.progress = progress;
+        }
+
+        @Override
+        public int read(byte[] chunk, int offset, int length) throws IOException {
+            int read = super.read(chunk, offset, length);
+            if (read > 0) {
+                total += read;
+                progress.accept(total);
+            }
+            return read;
+        }
     }
 }

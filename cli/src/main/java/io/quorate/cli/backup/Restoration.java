@@ -16,6 +16,7 @@ import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.local.Folders;
+import io.quorate.kv.state.RestoredState;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
@@ -228,7 +229,7 @@ public final class Restoration {
                                                 || NodeFolder.isSetAside(file));
     }
 
-    /** Writes the engine's first log records, and the state as a snapshot. */
+    /** Writes the engine's first log records, and the {@link RestoredState} as a snapshot. */
     private void write(Path directory, Beginning beginning, LongConsumer progress)
             throws IOException {
         Settings settings = Settings.of(storage(), config.settingsOf(Part.STORAGE));
@@ -246,8 +247,8 @@ public final class Restoration {
             long position = backup.header().getPosition();
             try (SnapshotStore.Draft draft =
                             snapshots.create(position, beginning.snapshotHeader());
-                    InputStream state = backup.state()) {
-                Backup.copy(state, draft.out(), progress);
+                    InputStream state = backup.state(progress)) {
+                RestoredState.write(position, state, draft.out());
                 draft.publish();
             }
         }

@@ -34,7 +34,10 @@ import picocli.CommandLine.Parameters;
             "No node of the new cluster may run meanwhile. If they are on several machines, do it"
                     + " for EVERY node, from the same file, before any of them is started: nodes"
                     + " without it could begin with an empty state. Engine, transport and store may differ from those of the saved"
-                    + " cluster; the name must differ."
+                    + " cluster; the name must differ.",
+            "Versions, etcd's revisions and generated ids continue far above those of the saved"
+                    + " cluster, so none is given out twice. Sessions end, and watchers are told to"
+                    + " read again. Counters that applications keep in values go back."
         },
         footer = {
             "  quorate cluster restore monday.backup --config new/quorate.toml",
@@ -73,6 +76,10 @@ final class ClusterRestoreCommand extends ClusterCommand {
         List<Restoration> restorations =
                 UsageException.ifInvalid(
                         () -> nodes.stream().map(each -> new Restoration(each, backup)).toList());
+        if (nodes.stream().anyMatch(NodeConfig::allowsDowngrade)) {
+            err().println(
+                            "warning: releases before 0.4.0 cannot open a restored cluster, despite kv.allow_downgrade; to go back to one, restore with its own command");
+        }
         ProgressLine writing = new ProgressLine(err(), "bytes written");
         long size = backup.header().getSize();
         long total = size * restorations.size();

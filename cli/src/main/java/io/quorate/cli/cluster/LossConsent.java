@@ -20,8 +20,8 @@ final class LossConsent {
     private static final String RISKS =
             """
             Without a quorum, nobody can tell which of the last writes were committed:
-            - Acknowledged writes that reached only the lost nodes are lost, and their
-              versions will be used again. Locks may be granted twice.
+            - Acknowledged writes that reached only the lost nodes are lost. Their
+              versions are not used again, but a lock may be granted twice.
             - Writes that were never acknowledged may take effect.
             - Nodes that return cannot join the new cluster. A quorum of them would
               continue the old one, so never start them with the old config.

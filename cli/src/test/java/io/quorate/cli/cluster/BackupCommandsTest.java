@@ -37,38 +37,43 @@ class BackupCommandsTest {
     @TempDir Path directory;
 
     @Test
-    void aBackupBecomesANewClusterOfEitherEngine() throws IOException {
+    void aBackupBecomesANewClusterOfEitherEngineThatRepeatsNoVersion() throws IOException {
         Path file = directory.resolve("state.backup");
-        long version;
+        long position;
+        long seen;
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
             for (int i = 0; i < 20; i++) {
                 put(cluster.endpoints(), "key" + i, "value" + i);
             }
             Cli saved = cluster.cluster("backup", file.toString(), "--json");
             assertThat(saved.exit()).as(saved.err()).isZero();
-            version = ((Number) saved.json().get("position")).longValue();
-            assertThat(version).isGreaterThanOrEqualTo(20);
+            position = ((Number) saved.json().get("position")).longValue();
+            assertThat(position).isGreaterThanOrEqualTo(20);
+            seen = put(cluster.endpoints(), "key7", "lost");
             Cli over = cluster.cluster("backup", file.toString());
             assertThat(over.exit()).isEqualTo(1);
             assertThat(over.err()).contains("the file exists already");
         }
         for (String engine : List.of("raft", "paxos")) {
-            restartTimeout(file, engine, version);
+            seen = restoreEachNodeAndWrite(file, engine, position, seen);
         }
     }
 
-    private void restartTimeout(Path file, String engine, long version) throws IOException {
+    /** Returns the newest version that the restored cluster has given out. */
+    private long restoreEachNodeAndWrite(Path file, String engine, long position, long seen)
+            throws IOException {
         Path folder = Files.createDirectory(directory.resolve(engine));
         Path config = folder.resolve("quorate.toml");
         Files.writeString(config, newCluster("new-" + engine, engine).toml(folder));
         for (String id : List.of("1", "2", "3")) {
             Cli restored = restore(file, config, id);
             assertThat(restored.exit()).as(restored.err()).isZero();
-            assertThat(restored.out()).contains("as of position " + version);
+            assertThat(restored.out()).contains("as of position " + position);
         }
         Cli twice = restore(file, config, "1");
         assertThat(twice.exit()).isEqualTo(1);
         assertThat(twice.err()).contains("is not empty, and stays as it is");
+        long newest = seen;
         for (int life = 1; life <= 2; life++) {
             List<Node> nodes = start(config);
             try {
@@ -76,13 +81,19 @@ class BackupCommandsTest {
                         nodes.stream().map(Node::clientAddress).collect(Collectors.joining(","));
                 Cli get = kv("get", "key7", "--endpoints", endpoints);
                 assertThat(get.out()).as(get.err()).contains("value7");
-                assertThat(put(endpoints, "life", "" + life)).isGreaterThan(version);
+                long version = put(endpoints, "life", "" + life);
+                assertThat(version).isGreaterThan(newest);
+                newest = version;
+                Cli watch =
+                        kv("watch", "--from", "" + seen, "--limit", "1", "--endpoints", endpoints);
+                assertThat(watch.err()).as(watch.out()).contains("not all kept any more");
                 TestNodes.await(
                         () -> Cli.run("cluster", "digest", "--endpoints", endpoints).exit() == 0);
             } finally {
                 nodes.forEach(Node::close);
             }
         }
+        return newest;
     }
 
     private static LocalClusterConfig newCluster(String name, String engine) {

@@ -37,6 +37,11 @@ class LostQuorumTest {
         return cluster;
     }
 
+    private static long put(FolderCluster cluster, String key) {
+        return ((Number) cluster.ok("kv", "put", key, "v", "--json").json().get("version"))
+                .longValue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
     void aRecoveryKeepsTheLogBeyondTheStoreAndKeepsOldNodesOut(String engine) throws IOException {
@@ -46,8 +51,13 @@ class LostQuorumTest {
             cluster.ok("kv", "put", "acknowledged", "2");
             cluster.ok("cluster", "snapshot");
             cluster.ok("kv", "put", "last", "3");
-            cluster.kill(2, 3);
+            cluster.awaitApplied();
             cluster.kill(1);
+            long lost = 0;
+            for (int i = 0; i < 10; i++) {
+                lost = put(cluster, "unknown to node 1");
+            }
+            cluster.kill(2, 3);
             // After a power failure, the store may lack any write that the log holds.
             Folders.remove(cluster.config(1).dataDirectory().resolve("kv"));
             Path data = cluster.config(2).dataDirectory();
@@ -64,7 +74,7 @@ class LostQuorumTest {
             cluster.start(2, 3);
             assertThat(cluster.ok("kv", "range", "a", "z").out())
                     .contains("before", "acknowledged", "last");
-            cluster.ok("kv", "put", "new", "4");
+            assertThat(put(cluster, "new")).isGreaterThan(lost);
 
             cluster.kill(2);
             cluster.wipe(2);

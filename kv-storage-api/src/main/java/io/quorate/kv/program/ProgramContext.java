@@ -20,10 +20,20 @@ public interface ProgramContext {
     int CHANGED_BYTES_MAX = 64 << 20;
 
     /**
-     * The version of this call: the position of its command. In a read-only query: a version up to
-     * which the query sees all changes.
+     * The version of this call, which is above that of every earlier one. In a read-only query: a
+     * version up to which the query sees all changes.
      */
     long version();
+
+    /**
+     * The version at which the cluster began after it was last restored from a backup; 0 if it
+     * never was. A restore takes a program's tables back to the backup, while this version is above
+     * all that any earlier cluster has reached. So a program that gives out numbers from a counter
+     * of its own repeats none if it keeps that counter at or above this version.
+     */
+    default long restoredVersion() {
+        return 0;
+    }
 
     /**
      * The group's time in milliseconds since 1970, which never goes back. In a query: the node's

@@ -36,14 +36,14 @@ final class ChangeReader {
      *     {@code fromVersion}, or the column family did not exist then
      */
     ChangePage read() {
-        long position = state.store().position();
-        if (through > position) {
+        long newest = state.version();
+        if (through > newest) {
             return new ChangePage(List.of(), through);
         }
         FamilyReader reader = state.at(query.columnFamily(), through);
         state.window()
-                .forEachAbove(through, write -> write.version() <= position && add(write, reader));
-        return new ChangePage(changes, isCut ? through : position);
+                .forEachAbove(through, write -> write.version() <= newest && add(write, reader));
+        return new ChangePage(changes, isCut ? through : newest);
     }
 
     private boolean add(Write write, FamilyReader reader) {

@@ -75,7 +75,7 @@ final class DeadlineReader {
     }
 
     private void list(String family, Bytes prefix, Bytes first) {
-        through = state.store().position();
+        through = state.version();
         StoredTable.ofDeadlines(draft, incarnation(family, Long.MAX_VALUE))
                 .scan(
                         Scan.from(first.compareTo(prefix) > 0 ? first : prefix),
@@ -90,9 +90,9 @@ final class DeadlineReader {
     }
 
     private void changed(long since, Bytes prefix, List<Bytes> names) {
-        long position = state.store().position();
-        if (since > position) {
-            throw new KvException(new KvError.VersionAhead(since, position));
+        long newest = state.version();
+        if (since > newest) {
+            throw new KvException(new KvError.VersionAhead(since, newest));
         }
         Map<Long, String> families = withDeadlines(names, since);
         long oldest = state.meta().common().oldest();
@@ -104,9 +104,9 @@ final class DeadlineReader {
             state.window()
                     .forEachAbove(
                             since,
-                            write -> write.version() <= position && add(write, prefix, families));
+                            write -> write.version() <= newest && add(write, prefix, families));
         }
-        through = isCut ? through : position;
+        through = isCut ? through : newest;
     }
 
     /**

@@ -49,13 +49,17 @@ record PackedMeta(Meta common, long deletedThrough, long newestPacked, long firs
     }
 
     static PackedMeta decode(Bytes bytes) {
-        int end = 2 * Long.BYTES + Meta.BYTES;
+        int begin = 2 * Long.BYTES;
+        if (bytes.size() <= begin) {
+            throw Meta.unknownFormat(bytes);
+        }
+        int end = begin + Meta.size(bytes.get(begin));
         boolean defers = bytes.size() == end + Long.BYTES;
         if (!defers && bytes.size() != end) {
             throw Meta.unknownFormat(bytes);
         }
         return new PackedMeta(
-                Meta.decode(bytes.slice(2 * Long.BYTES, end)),
+                Meta.decode(bytes.slice(begin, end)),
                 Layout.number(bytes, 0),
                 Layout.number(bytes, Long.BYTES),
                 defers ? Layout.number(bytes, end) : 0);

@@ -26,6 +26,7 @@ record ProgramRun(
         Draft draft,
         RunClock clock,
         long version,
+        long restoredVersion,
         KvLimits limits,
         Random random)
         implements ProgramContext {

@@ -55,6 +55,10 @@ public final class ProgramState {
         versions.load(view);
     }
 
+    void setRestoredVersion(long version) {
+        runs.setRestoredVersion(version);
+    }
+
     void setTimeOffset(long millis) {
         runs.setTimeOffset(millis);
     }

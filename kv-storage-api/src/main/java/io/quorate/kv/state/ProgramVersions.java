@@ -62,7 +62,8 @@ final class ProgramVersions {
      */
     void requireAvailable(PositionedCommand command) {
         if (!(command.command().action() instanceof KvCommand.Run run)
-                || run.program().equals(VersionedStore.UPGRADE)) {
+                || run.program().equals(VersionedStore.UPGRADE)
+                || RestoredState.resumeMillis(run).isPresent()) {
             return;
         }
         ProgramId program = LimitedCall.callIn(run).map(KvCommand.Run::program).orElse(null);

@@ -84,7 +84,7 @@ final class Queries {
             Write newest = history.window().newest(incarnation, key);
             boolean isStored =
                     Math.max(incarnation, newest == null ? 0 : newest.version())
-                            <= store.appliedPosition();
+                            <= history.numbering().versionAt(store.appliedPosition());
             Optional<Bytes> value =
                     newest != null && newest.isDeferred() ? newest.value() : store.get(family, key);
             if (isStored && before.positions.test(store.appliedPosition()) && validity == before) {

@@ -10,6 +10,13 @@ final class RunFactory {
 
     private volatile long timeOffsetMillis;
 
+    /** Used by the applying thread only; a query takes it from the state that it reads. */
+    private long restoredVersion;
+
+    void setRestoredVersion(long version) {
+        restoredVersion = version;
+    }
+
     /** Sets how far the group's time is ahead of Unix time, for all later runs. */
     void setTimeOffset(long millis) {
         timeOffsetMillis = millis;
@@ -19,7 +26,8 @@ final class RunFactory {
     ProgramRun ofCommand(
             KvProgram program, Draft draft, long version, long groupMillis, KvLimits limits) {
         RunClock clock = new RunClock(groupMillis, 0, timeOffsetMillis);
-        return new ProgramRun(program, draft, clock, version, limits, random(version));
+        return new ProgramRun(
+                program, draft, clock, version, restoredVersion, limits, random(version));
     }
 
     /** Creates a read-only run of a program, for a query on this node. */
@@ -30,7 +38,8 @@ final class RunFactory {
                 program,
                 Draft.ofQuery(state),
                 clock,
-                state.store().position(),
+                state.version(),
+                state.meta().common().numbering().restoredVersion(),
                 limits,
                 ThreadLocalRandom.current());
     }

@@ -33,16 +33,26 @@ record StateView(KvView store, PackedMeta meta, Window window) implements StateR
         return new StateView(store, StateRecords.packedMeta(store), Window.load(store));
     }
 
+    /** The newest version in this view. */
+    long version() {
+        return meta.common().numbering().versionAt(store.position());
+    }
+
     /**
      * A column family as it was at a version.
      *
      * @throws KvException if the version may not be read, or the column family did not exist then
      */
     FamilyReader at(String family, long version) {
-        if (version > store.position()) {
-            throw new KvException(new KvError.VersionAhead(version, store.position()));
-        }
         long oldest = meta.common().oldest();
+        if (meta.common().numbering().isSuspended()) {
+            // This state has given out no version yet, so the reader has one of the saved cluster.
+            throw new KvException(
+                    new KvError.VersionTooOld(version, Math.max(version, oldest) + 1));
+        }
+        if (version > version()) {
+            throw new KvException(new KvError.VersionAhead(version, version()));
+        }
         if (version < oldest) {
             throw new KvException(new KvError.VersionTooOld(version, oldest));
         }

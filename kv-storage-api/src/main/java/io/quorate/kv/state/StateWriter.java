@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -47,6 +48,9 @@ final class StateWriter {
      */
     private volatile TimeOffset publishedOffset = TimeOffset.NONE;
 
+    /** The numbering of the stored state, for other threads. */
+    private volatile Numbering publishedNumbering = Numbering.NEVER_RESTORED;
+
     private long committed;
     private long aborted;
 
@@ -77,7 +81,7 @@ final class StateWriter {
         StateRecords.requireVersioned(view, stored);
         for (long created : stored.values()) {
             Invariant.check(
-                    created <= view.position(),
+                    created <= meta.numbering().versionAt(view.position()),
                     "version %d has created a column family, but the store is at position %d",
                     created,
                     view.position());
@@ -86,6 +90,7 @@ final class StateWriter {
         history.load(view);
         sessions.load(view, meta.nowMillis());
         programs.load(view);
+        programs.setRestoredVersion(meta.numbering().restoredVersion());
         setTimeOffset(StateRecords.timeOffset(view));
         publishedOffset = timeOffset;
         Invariant.check(
@@ -138,7 +143,7 @@ final class StateWriter {
                 hasStateFamily = true;
                 changes.createFamily(Layout.FAMILY);
             }
-            outcomes.add(execute(command.position(), command.command(), changes));
+            outcomes.add(apply(command, changes));
         }
         history.finish(sessions.nowMillis(), !programs.used().isEmpty(), changes);
         store(changes);
@@ -147,6 +152,25 @@ final class StateWriter {
         isInSync = true;
         publishStatistics();
         publishedOffset = timeOffset;
+    }
+
+    private KvOutcome apply(PositionedCommand positioned, Changes changes) {
+        KvCommand command = positioned.command();
+        if (history.numbering().isSuspended()) {
+            OptionalLong nowMillis = RestoredState.resumeMillis(command.action());
+            if (nowMillis.isEmpty()) {
+                return new KvOutcome.Rejected(RestoredState.SUSPENDED);
+            }
+            resume(positioned.position(), nowMillis.getAsLong());
+        }
+        return execute(history.numbering().versionAt(positioned.position()), command, changes);
+    }
+
+    private void resume(long position, long nowMillis) {
+        long savedMillis = sessions.nowMillis() - timeOffset.millis();
+        Numbering resumed = history.numbering().resumed(position, savedMillis, nowMillis);
+        history.resume(resumed);
+        programs.setRestoredVersion(resumed.restoredVersion());
     }
 
     private KvOutcome execute(long version, KvCommand command, Changes changes) {
@@ -207,6 +231,9 @@ final class StateWriter {
         public KvOutcome onRun(KvCommand.Run run) {
             if (run.program().equals(VersionedStore.UPGRADE)) {
                 return upgrade(run.arguments());
+            }
+            if (RestoredState.resumeMillis(run).isPresent()) {
+                return new KvOutcome.Done(version);
             }
             return programs.run(version, run, sessions.nowMillis(), changes);
         }
@@ -280,9 +307,10 @@ final class StateWriter {
     private void publishStatistics() {
         outdated = history.outdated();
         upgraded = history.isUpgraded();
+        publishedNumbering = history.numbering();
         statistics =
                 new KvStatistics(
-                        store.appliedPosition(),
+                        publishedNumbering.versionAt(store.appliedPosition()),
                         history.oldest(),
                         history.size(),
                         history.keptWeight(),
@@ -313,6 +341,10 @@ final class StateWriter {
      */
     int outdated() {
         return outdated;
+    }
+
+    Numbering numbering() {
+        return publishedNumbering;
     }
 
     TimeOffset timeOffset() {

@@ -34,6 +34,7 @@ final class VersionHistory {
 
     private KeptVersions kept = new KeptVersions();
     private volatile Window window = Window.EMPTY;
+    private volatile Numbering numbering = Numbering.NEVER_RESTORED;
     private long oldest;
     private boolean upgraded;
 
@@ -50,6 +51,11 @@ final class VersionHistory {
     /** The in-memory index of recent writes. Any thread may call this. */
     Window window() {
         return window;
+    }
+
+    /** Any thread may call this. It may be ahead of the store, as the window may. */
+    Numbering numbering() {
+        return numbering;
     }
 
     /** The oldest version that may be read. */
@@ -97,11 +103,13 @@ final class VersionHistory {
         oldest = meta.common().oldest();
         oldestStored = oldest;
         upgraded = meta.common().isUpgraded();
+        numbering = meta.common().numbering();
+        long newest = numbering.versionAt(view.position());
         Invariant.check(
-                oldest <= view.position(),
+                oldest <= newest,
                 "the oldest readable version %d is above the stored position %d",
                 oldest,
-                view.position());
+                newest);
         Invariant.check(
                 !meta.hasDeferred() || defersWrites(),
                 "the state has deferred writes since version %d, but its store does not defer writes",
@@ -130,7 +138,7 @@ final class VersionHistory {
         while (stored.next()) {
             long version = stored.version();
             Invariant.check(
-                    version <= view.position(),
+                    version <= numbering.versionAt(view.position()),
                     "the store has the history of version %d, but is at position %d",
                     version,
                     view.position());
@@ -201,6 +209,15 @@ final class VersionHistory {
     private long newestOf(long incarnation, Bytes key) {
         Write write = window.newest(incarnation, key);
         return write == null ? 0 : write.version();
+    }
+
+    /**
+     * Resumes a suspended state, which has no history. No earlier version can be read afterwards.
+     */
+    void resume(Numbering resumed) {
+        Invariant.check(size() == 0, "a suspended state has %d versions in its history", size());
+        numbering = resumed;
+        oldest = resumed.restoredVersion() - 1;
     }
 
     /**
@@ -288,7 +305,7 @@ final class VersionHistory {
             window.forEachAbove(oldestStored, write -> storeIfExpired(write, changes));
         }
         oldestStored = oldest;
-        writer.finish(new Meta(oldest, nowMillis, hasPrograms, upgraded), changes);
+        writer.finish(new Meta(oldest, nowMillis, hasPrograms, upgraded, numbering), changes);
     }
 
     private boolean storeIfExpired(Write write, Changes changes) {

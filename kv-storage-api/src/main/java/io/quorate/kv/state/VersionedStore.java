@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 
 /**
  * A {@link KvStore} with versions, transactions, sessions and programs. A command's version is its
- * position.
+ * position, plus a constant in a state that comes from a backup; see {@link RestoredState}.
  *
  * <p>{@link #apply}, {@link #applyInSteps}, {@link #skipTo}, {@link #snapshot} and {@link #restore}
  * are called by one thread at a time; queries by any thread at the same time. Exceptions of the
@@ -102,9 +102,19 @@ public final class VersionedStore {
         return programs;
     }
 
-    /** The newest version. */
+    /** The log position up to which commands are applied. */
     public long appliedPosition() {
         return store.appliedPosition();
+    }
+
+    /** The newest version. Give it to no client while the state {@link #isSuspended}. */
+    public long version() {
+        return writer.numbering().versionAt(store.appliedPosition());
+    }
+
+    /** Whether this is a {@link RestoredState} that is not resumed yet. */
+    public boolean isSuspended() {
+        return writer.numbering().isSuspended();
     }
 
     /**
@@ -309,7 +319,7 @@ public final class VersionedStore {
     /** Replaces the complete state by a snapshot, as {@link KvStore#restore} does. */
     public void restore(long position, InputStream in) throws IOException {
         writer.restore(position, in);
-        programs.events().reportGap(position);
+        programs.events().reportGap(version());
         notifyListeners();
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.kv.state;
 
+import static io.quorate.kv.state.Numbering.NEVER_RESTORED;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
@@ -33,7 +34,7 @@ class InvariantTest {
     private static final List<Bytes> IMAGES = List.of(IMAGE);
     private static final HistoryRecord RECORD =
             new HistoryRecord(List.of(new HistoryRecord.WrittenKey(MAIN, 0, KEY)), List.of(), 2);
-    private static final Meta UPGRADED = new Meta(0, 0, false, true);
+    private static final Meta UPGRADED = new Meta(0, 0, false, true, NEVER_RESTORED);
 
     private final KvStore store = MemoryStores.open();
     private final Families families = new Families();
@@ -178,7 +179,7 @@ class InvariantTest {
         String state = Layout.FAMILY;
         assertRefused(
                 "above the stored position",
-                put(state, Layout.META, new Meta(10, 0, false, false).encode()));
+                put(state, Layout.META, new Meta(10, 0, false, false, NEVER_RESTORED).encode()));
         assertRefused("is at position 9", put(state, Layout.history(10), RECORD.encode()));
         assertRefused(
                 "does not defer",
@@ -188,7 +189,7 @@ class InvariantTest {
                 put(state, Layout.PACKED_META, new PackedMeta(Meta.NEW, 3, 3, 0).encode()));
         assertRefused(
                 "0 records of programs",
-                put(state, Layout.META, new Meta(0, 0, true, false).encode()));
+                put(state, Layout.META, new Meta(0, 0, true, false, NEVER_RESTORED).encode()));
         assertRefused(
                 "version 10 has created",
                 new KvOperation.CreateColumnFamily("a"),
@@ -207,7 +208,8 @@ class InvariantTest {
                 put(
                         state,
                         Layout.PACKED_META,
-                        new PackedMeta(new Meta(8, 0, false, false), 0, 4, 0).encode()),
+                        new PackedMeta(new Meta(8, 0, false, false, NEVER_RESTORED), 0, 4, 0)
+                                .encode()),
                 put(state, Layout.history(3), pack(3)),
                 put(state, Layout.history(4), pack(3, 4)));
         assertRefused(
@@ -228,7 +230,10 @@ class InvariantTest {
     void upgradedStateStoresNoExpiredHistory() {
         KvStore stale =
                 storeWith(
-                        put(Layout.FAMILY, Layout.META, new Meta(5, 0, false, true).encode()),
+                        put(
+                                Layout.FAMILY,
+                                Layout.META,
+                                new Meta(5, 0, false, true, NEVER_RESTORED).encode()),
                         put(Layout.FAMILY, Layout.history(4), RECORD.encode()));
         stale.read(
                 view -> {

@@ -78,8 +78,12 @@ class StoredRecordsTest {
     @Provide
     Arbitrary<PackedMeta> metadata() {
         Arbitrary<Boolean> flags = Arbitraries.of(false, true);
+        Arbitrary<Numbering> numberings =
+                Arbitraries.oneOf(
+                        Arbitraries.just(Numbering.NEVER_RESTORED),
+                        Combinators.combine(numbers(), numbers(), flags).as(Numbering::new));
         Arbitrary<Meta> common =
-                Combinators.combine(numbers(), numbers(), flags, flags).as(Meta::new);
+                Combinators.combine(numbers(), numbers(), flags, flags, numberings).as(Meta::new);
         return Combinators.combine(common, numbers(), numbers(), numbers()).as(PackedMeta::new);
     }
 
@@ -140,7 +144,7 @@ class StoredRecordsTest {
     @Property(seed = SEED)
     void metadataOfAnotherSizeOrFormatIsRefused(
             @ForAll("metadata") PackedMeta meta,
-            @ForAll @IntRange(min = 3, max = 7) int bit,
+            @ForAll @IntRange(min = 4, max = 7) int bit,
             @ForAll @IntRange(max = 16) int size) {
         Bytes common = meta.common().encode();
         byte[] newer = common.toByteArray();

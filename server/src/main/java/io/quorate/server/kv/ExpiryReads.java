@@ -94,13 +94,28 @@ final class ExpiryReads {
                 reader,
                 this::clockForPlainKeys,
                 now -> {
+                    requireResumed();
                     state.requireNoneOverdue(now);
-                    return store.appliedPosition();
+                    return store.version();
                 });
     }
 
     CompletionStage<Bytes> query(ProgramCall call, ReadMode mode, Reader<Bytes> reader) {
-        return read(mode, reader, clockMillis, now -> state.query(call, limits, now));
+        return read(
+                mode,
+                reader,
+                clockMillis,
+                now -> {
+                    requireResumed();
+                    return state.query(call, limits, now);
+                });
+    }
+
+    /** A suspended state would reveal versions and revisions below those that clients have seen. */
+    private void requireResumed() {
+        if (store.isSuspended()) {
+            throw Outcomes.notResumed();
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quorate.testkit.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Settings;
+import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvLimits;
@@ -17,7 +18,12 @@ import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.LimitedCall;
+import io.quorate.kv.state.RestoredState;
 import io.quorate.kv.state.VersionedStore;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +38,9 @@ public final class ProgramDriver {
 
     /** The group's time at the beginning, in milliseconds since 1970. */
     public static final long START_MILLIS = 1_700_000_000_000L;
+
+    /** A state at a log position, in the format of snapshots. */
+    public record Backup(long position, Bytes state) {}
 
     private final VersionedStore store;
     private long nowMillis = START_MILLIS;
@@ -109,6 +118,33 @@ public final class ProgramDriver {
                 .map(Map.Entry::getKey)
                 .sorted()
                 .findFirst();
+    }
+
+    /** The present state, as a backup has it. */
+    public Backup backUp() {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (StateSnapshot state = store.view()) {
+            state.writeTo(out);
+            return new Backup(state.position(), Bytes.wrap(out.toByteArray()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Replaces the state as a cluster that is restored now would; see {@link
+     * ProgramContext#restoredVersion}.
+     */
+    public void restore(Backup backup) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try {
+            RestoredState.write(
+                    backup.position(), new ByteArrayInputStream(backup.state().toByteArray()), out);
+            store.restore(backup.position(), new ByteArrayInputStream(out.toByteArray()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        succeed(RestoredState.resume(nowMillis, KvLimits.DEFAULT));
     }
 
     /** The state, for reading what programs have written. */
