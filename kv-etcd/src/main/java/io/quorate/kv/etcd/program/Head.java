@@ -14,6 +14,12 @@ final class Head {
     private static final Bytes KEY = Bytes.utf8("H");
 
     /**
+     * After a restore, revisions continue at this fraction of the versions. That keeps them within
+     * the 14 digits that clients in Lua print exactly.
+     */
+    private static final long VERSIONS_PER_REVISION = 10;
+
+    /**
      * A deletion of keys that takes several steps.
      *
      * @param rest the keys that remain to be deleted
@@ -77,12 +83,42 @@ final class Head {
     /** The ID of the import in progress, which its requests must carry; 0 if there is no import. */
     long importToken;
 
+    /** The cluster's {@link io.quorate.kv.program.ProgramContext#restoredVersion}. */
+    private final long restoredVersion;
+
+    /** The {@link #restoredVersion} for which the revision was last raised. */
+    private long raisedFor;
+
     private Bytes stored;
 
-    Head(PlainTable meta) {
+    Head(PlainTable meta, long restoredVersion) {
+        this.restoredVersion = restoredVersion;
         Optional<Bytes> row = meta.get(KEY);
         row.ifPresent(bytes -> read(new Decoder(bytes)));
         stored = row.orElseGet(this::encode);
+        raiseAfterRestore();
+    }
+
+    /**
+     * Skips the revisions that clients may have seen before a restore, and marks all earlier ones
+     * as compacted, so that watchers and caches read again. Queries derive the same result until a
+     * call has stored it. A deletion in progress ends first, or readers would see a part of it.
+     */
+    private void raiseAfterRestore() {
+        if (raisedFor == restoredVersion || deletion.isPresent()) {
+            return;
+        }
+        raisedFor = restoredVersion;
+        revision = raisedRevision();
+        compacted = revision;
+        sweepLimit = revision;
+        nextLimitMillis = Keyspace.NEVER;
+    }
+
+    private long raisedRevision() {
+        long floor = restoredVersion / VERSIONS_PER_REVISION;
+        // An imported revision may be above the floor, and must still move further at each restore.
+        return revision < floor ? floor : revision + floor;
     }
 
     /** The position in the history after the last finished revision: the state that readers see. */
@@ -101,11 +137,14 @@ final class Head {
             revision++;
             openEvents = 0;
         }
+        raiseAfterRestore();
     }
 
     Summary summary() {
+        // While a deletion delays the raise, no watch may begin, since nothing would cancel it.
+        long oldest = raisedFor == restoredVersion ? compacted : raisedRevision();
         return new Summary(
-                revision, compacted, swept.revision(), keys, leases, bytes, importToken != 0);
+                revision, oldest, swept.revision(), keys, leases, bytes, importToken != 0);
     }
 
     /** Writes the row if it has changed, and returns whether it was written. */
@@ -125,7 +164,8 @@ final class Head {
         swept.write(out.number(keys).number(leases).number(bytes).number(compacted));
         out.number(sweepLimit).number(nextLimit).number(nextLimitMillis);
         out.number(firstDeadlineMillis).number(firstDeadlineLease).number(recoveredMillis);
-        return out.number(graceEndMillis).number(wakeMillis).number(importToken).finish();
+        out.number(graceEndMillis).number(wakeMillis).number(importToken);
+        return (raisedFor == 0 ? out : out.number(raisedFor)).finish();
     }
 
     private void read(Decoder in) {
@@ -149,5 +189,6 @@ final class Head {
         graceEndMillis = in.number();
         wakeMillis = in.number();
         importToken = in.number();
+        raisedFor = in.hasMore() ? in.number() : 0;
     }
 }

@@ -24,7 +24,7 @@ final class Run {
     Run(ProgramContext context, Allowance allowance) {
         this.context = context;
         this.meta = context.plainTable("meta");
-        this.head = new Head(meta);
+        this.head = new Head(meta, context.restoredVersion());
         this.allowance = allowance;
         History history = new History(context, head, allowance);
         LeaseTable table = new LeaseTable(meta, head, allowance);
