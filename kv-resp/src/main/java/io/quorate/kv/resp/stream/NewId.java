@@ -26,8 +26,18 @@ record NewId(OptionalLong millis, OptionalLong sequence) {
     /**
      * Fills in the missing parts of the id. Throws unless the result is greater than the stream's
      * last id.
+     *
+     * @param sequenceMin the lowest sequence number to generate. After a restore it is above all
+     *     that were generated before: the time alone does not keep an id from being repeated, since
+     *     the client may name it, the last id may be ahead of it, and clocks may be wrong
      */
-    StreamId after(StreamId last, long nowMillis) {
+    StreamId after(StreamId last, long nowMillis, long sequenceMin) {
+        StreamId id = lowestAfter(last, nowMillis);
+        StreamId raised = new StreamId(id.millis(), sequenceMin);
+        return sequence.isEmpty() && raised.isAfter(id) ? raised : id;
+    }
+
+    private StreamId lowestAfter(StreamId last, long nowMillis) {
         if (last.equals(StreamId.MAX)) {
             throw new RespError(
                     "ERR The stream has exhausted the last possible ID, unable to add more items");

@@ -73,7 +73,8 @@ public final class StreamCommands {
     }
 
     private static StreamId append(StoredStream stream, NewId wanted, List<Bytes> fieldsAndValues) {
-        StreamId id = wanted.after(stream.header().lastId(), stream.nowMillis());
+        long sequenceMin = stream.db().all().context().restoredVersion();
+        StreamId id = wanted.after(stream.header().lastId(), stream.nowMillis(), sequenceMin);
         fieldsAndValues.forEach(stream.db()::checkElementSize);
         if (stream.exists()) {
             stream.db().signalReady(stream.key());
