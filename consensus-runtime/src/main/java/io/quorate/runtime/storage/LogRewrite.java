@@ -64,8 +64,7 @@ final class LogRewrite implements AutoCloseable {
     }
 
     private void beginBatch(int body) throws IOException {
-        long size = WalFormat.batchSize(body);
-        if (!fits(size)) {
+        if (!fits(WalFormat.batchSize(body))) {
             long number = 1 + (segment == null ? old.lastSegment() : segment.number());
             endSegment();
             segment =
@@ -73,7 +72,7 @@ final class LogRewrite implements AutoCloseable {
                             disk,
                             old.identity().incarnation(),
                             number,
-                            Math.max(segmentBytes, WalFormat.FIRST_BATCH + size));
+                            Math.max(segmentBytes, WalFormat.segmentSizeFor(body)));
             at = WalFormat.FIRST_BATCH;
         }
         batch.begin(Objects.requireNonNull(segment), at, ++lastBatch);

@@ -41,26 +41,35 @@ final class LogWriter {
      * @return false if the disk is too full for the next segment; then nothing has changed
      */
     boolean begin(int firstPayload) throws IOException {
-        if (active == null || !fits(WalFormat.recordSize(firstPayload))) {
-            // Sync the SyncedMark before switching segments: older segments may be removed
-            // afterwards, and neither of the mark's two copies may lag behind the contents of a
-            // removed segment.
-            mark.sync(redundancy.upperBound(active == null ? 1 : active.number() + 1, false));
-            mark.sync();
-            Segment next = files.next();
+        int body = WalFormat.recordSize(firstPayload);
+        if (!fits(body)) {
+            long bytesMin = WalFormat.segmentSizeFor(body);
+            // Recovery takes an empty segment for the end of the log, so none may be skipped.
+            Segment next =
+                    active != null && at == WalFormat.FIRST_BATCH
+                            ? files.enlargeActive(bytesMin)
+                            : nextSegment(bytesMin);
             if (next == null) {
                 return false;
             }
             active = next;
             at = WalFormat.FIRST_BATCH;
             Invariant.check(
-                    fits(WalFormat.recordSize(firstPayload)),
+                    fits(body),
                     "a record of %d bytes does not fit into segment %d",
                     firstPayload,
                     active.number());
         }
         batch.begin(segment(), at, number);
         return true;
+    }
+
+    private @Nullable Segment nextSegment(long bytesMin) throws IOException {
+        // Sync the SyncedMark before switching segments: older segments may be removed afterwards,
+        // and neither of the mark's two copies may lag behind the contents of a removed segment.
+        mark.sync(redundancy.upperBound(active == null ? 1 : active.number() + 1, false));
+        mark.sync();
+        return files.next(bytesMin);
     }
 
     /** Whether a batch whose records total {@code body} bytes fits into the current segment. */

@@ -42,22 +42,6 @@ final class Relocation {
 
     private long damagedSegment;
 
-    /**
-     * A record that was written before the configured segment size was reduced, and is too large
-     * for a new segment.
-     */
-    private record Oversized(GroupLog log, long lsn) {
-        boolean isNeeded() {
-            return lsn >= log.firstLsn();
-        }
-    }
-
-    /**
-     * A record of the oldest segment that is too large to be copied; null if there is none. While
-     * it is needed, that segment cannot be freed, so nothing is copied.
-     */
-    private @Nullable Oversized oversized;
-
     Relocation(SegmentFiles files, CommitLane lane) {
         this.files = files;
         this.lane = lane;
@@ -83,10 +67,6 @@ final class Relocation {
             return false;
         }
         awaited = null;
-        if (oversized != null && oversized.isNeeded()) {
-            return false;
-        }
-        oversized = null;
         SegmentFiles.Range range = files.range();
         if (range.first() == range.active()
                 || range.first() == damagedSegment
@@ -115,9 +95,8 @@ final class Relocation {
                 neededInOldest += extent.bytes();
             }
         }
-        long segmentBytes = files.segmentBytes();
-        return neededInOldest <= segmentBytes / CHEAP_DIVISOR
-                || (range.active() - range.first() - 1) * segmentBytes > 2 * needed;
+        return neededInOldest <= files.segmentBytes() / CHEAP_DIVISOR
+                || files.bytes(range.first() + 1, range.active() - 1) > 2 * needed;
     }
 
     private void copyFrom(long segment, List<GroupLog> logs) {
@@ -125,7 +104,7 @@ final class Relocation {
         for (GroupLog log : logs) {
             for (RecordIndex.Extent extent : log.extentsIn(segment)) {
                 for (long lsn = extent.firstLsn();
-                        lsn < extent.endLsn() && bytes < STEP_BYTES && oversized == null;
+                        lsn < extent.endLsn() && bytes < STEP_BYTES;
                         lsn++) {
                     bytes += copy(log, lsn);
                 }
@@ -138,14 +117,6 @@ final class Relocation {
         try {
             record = log.read(lsn);
         } catch (IllegalArgumentException releasedMeanwhile) {
-            return 0;
-        }
-        if (record.size() > WalFormat.recordBytesMax(files.segmentBytes())) {
-            oversized = new Oversized(log, lsn);
-            LOG.warn(
-                    "the log cannot free old segments, since a record of {} bytes does not fit into a new one, and may grow until the disk is full; a snapshot does not release the record while it is among the kept entries; restart the node with the earlier value of storage.wal.{}",
-                    record.size(),
-                    WalStorageProvider.SEGMENT_BYTES);
             return 0;
         }
         lane.copy(log, lsn, record);

@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The segment files of the log, and the manifest that lists them. Segments are created ahead of
  * their use, if possible by reusing the file of a released segment, because overwriting is cheaper
- * than extending a file. Other released files are removed.
+ * than extending a file. Other released files are removed. A record that exceeds the configured
+ * size gets a segment that just holds it.
  *
  * <p>Invariant: every segment that was written to and not released is listed in the durable
  * manifest.
@@ -72,7 +73,7 @@ final class SegmentFiles implements AutoCloseable {
                 segment.number());
         Invariant.check(
                 used || segment.size() == segmentBytes,
-                "segment %d has %d bytes: the largest record may not fit",
+                "the spare segment %d has %d bytes, which is not the configured size",
                 segment.number(),
                 segment.size());
         if (used) {
@@ -97,24 +98,28 @@ final class SegmentFiles implements AutoCloseable {
 
     /** Changes the engine name in the manifest. */
     synchronized void rename(String engine) throws IOException {
-        if (closed) {
-            throw new IOException("the log is closed");
-        }
+        checkOpen();
         if (!manifest.identity().engine().equals(engine)) {
             write(manifest.ownedBy(engine));
         }
     }
 
-    /** The next segment to write to, created now if there is no spare; null if the disk is full. */
-    synchronized @Nullable Segment next() throws IOException {
-        if (closed) {
-            throw new IOException("the log is closed");
-        }
+    /**
+     * The next segment to write to, created now if there is no spare of at least {@code bytesMin}.
+     *
+     * @return null if the disk is full; the next call must then ask for the same size
+     */
+    synchronized @Nullable Segment next(long bytesMin) throws IOException {
+        checkOpen();
         prepare();
-        Segment next = spares.poll();
+        Segment next = spares.peek();
+        if (next != null && next.size() < bytesMin) {
+            next = enlarged(next, bytesMin);
+        }
         if (next == null) {
             return null;
         }
+        spares.remove();
         Invariant.check(
                 manifest.contains(next.number()),
                 "segment %d is written to, and the manifest does not list it",
@@ -126,6 +131,43 @@ final class SegmentFiles implements AutoCloseable {
                 inUse.isEmpty() ? 0 : inUse.lastKey());
         inUse.put(next.number(), next);
         return next;
+    }
+
+    /** As {@link #next}, but replaces the active segment, which must be empty. */
+    synchronized @Nullable Segment enlargeActive(long bytes) throws IOException {
+        checkOpen();
+        Segment larger = enlarged(inUse.lastEntry().getValue(), bytes);
+        if (larger != null) {
+            inUse.put(larger.number(), larger);
+        }
+        return larger;
+    }
+
+    /**
+     * Replaces an empty segment by a larger one with the same number; null if space or file
+     * descriptors are lacking. The old one is closed even then, since it may have lost its name.
+     */
+    private @Nullable Segment enlarged(Segment empty, long bytes) throws IOException {
+        empty.close();
+        if (disk.freeBytes() < bytes) {
+            lacksSpace = true;
+            return null;
+        }
+        try {
+            Segment larger =
+                    Segment.create(disk, manifest.identity().incarnation(), empty.number(), bytes);
+            lacksSpace = false;
+            return larger;
+        } catch (IOException e) {
+            tolerateShortage(e);
+            return null;
+        }
+    }
+
+    private void checkOpen() throws IOException {
+        if (closed) {
+            throw new IOException("the log is closed");
+        }
     }
 
     /** Creates a spare segment, unless one exists, or space or file descriptors are lacking. */
@@ -141,12 +183,17 @@ final class SegmentFiles implements AutoCloseable {
             create();
             lacksSpace = false;
         } catch (IOException e) {
-            if (!(e instanceof DiskFullException || Shortage.FILES.caused(e))) {
-                throw e;
-            }
-            lacksSpace = !Shortage.FILES.caused(e);
-            LOG.debug("the next segment of the log cannot be created yet", e);
+            tolerateShortage(e);
         }
+    }
+
+    /** Throws {@code e}, unless a lack of space or file descriptors has caused it. */
+    private void tolerateShortage(IOException e) throws IOException {
+        if (!(e instanceof DiskFullException || Shortage.FILES.caused(e))) {
+            throw e;
+        }
+        lacksSpace = !Shortage.FILES.caused(e);
+        LOG.debug("the next segment of the log cannot be created yet", e);
     }
 
     boolean lacksSpace() {
@@ -189,6 +236,15 @@ final class SegmentFiles implements AutoCloseable {
 
     synchronized Range range() {
         return inUse.isEmpty() ? new Range(0, 0) : new Range(inUse.firstKey(), inUse.lastKey());
+    }
+
+    /** The total size of the segments in use from {@code first} to {@code last}, inclusive. */
+    synchronized long bytes(long first, long last) {
+        long bytes = 0;
+        for (Segment segment : inUse.tailMap(first).values()) {
+            bytes += segment.number() <= last ? segment.size() : 0;
+        }
+        return bytes;
     }
 
     long segmentBytes() {

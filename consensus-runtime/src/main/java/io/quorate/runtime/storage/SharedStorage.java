@@ -232,8 +232,7 @@ public final class SharedStorage implements AutoCloseable {
 
     /** The size of the segments that hold records. */
     public long logBytes() {
-        SegmentFiles.Range range = wal.files().range();
-        return (range.active() - range.first() + 1) * wal.files().segmentBytes();
+        return Math.max(wal.files().segmentBytes(), wal.files().bytes(0, Long.MAX_VALUE));
     }
 
     /**

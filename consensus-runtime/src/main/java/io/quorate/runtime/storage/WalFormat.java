@@ -32,8 +32,11 @@ import java.util.zip.CRC32C;
  */
 final class WalFormat {
 
-    /** The maximum size of a record: enough for the largest command plus the engine's overhead. */
-    static final int RECORD_BYTES_MAX = 32 << 20;
+    /**
+     * The maximum size of a record: a command of 32 MiB, and what is added to it. It depends on no
+     * setting, so every node can store what any other node has stored.
+     */
+    static final int RECORD_BYTES_MAX = 33 << 20;
 
     static final int VERSION = 1;
 
@@ -85,10 +88,11 @@ final class WalFormat {
         return name.endsWith(SEGMENT_SUFFIX);
     }
 
-    /** The largest record that fits into a segment, with headers and padding. */
-    static int recordBytesMax(long segmentBytes) {
-        long capacity = segmentBytes - FIRST_BATCH - BATCH_HEADER - RECORD_HEADER - Long.BYTES;
-        return (int) Math.min(RECORD_BYTES_MAX, capacity);
+    /**
+     * The size of the smallest segment that holds a batch whose records total {@code body} bytes.
+     */
+    static long segmentSizeFor(long body) {
+        return FIRST_BATCH + batchSize(body);
     }
 
     /** The space that a record with this payload size occupies in a batch. */

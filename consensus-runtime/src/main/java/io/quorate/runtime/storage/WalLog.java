@@ -13,7 +13,7 @@ final class WalLog implements ReplicaLog {
     private final GroupLog records;
     private final CommitLane lane;
     private final LogListener listener;
-    private final int recordBytesMax;
+
     private final Runnable onRelease;
     private final Runnable onClose;
     private volatile boolean closed;
@@ -28,13 +28,12 @@ final class WalLog implements ReplicaLog {
             GroupLog records,
             CommitLane lane,
             LogListener listener,
-            int recordBytesMax,
             Runnable onRelease,
             Runnable onClose) {
         this.records = records;
         this.lane = lane;
         this.listener = listener;
-        this.recordBytesMax = recordBytesMax;
+
         this.onRelease = onRelease;
         this.onClose = onClose;
         this.reportedLsn = records.durableLsn();
@@ -51,8 +50,8 @@ final class WalLog implements ReplicaLog {
     @Override
     public long append(List<Bytes> batch) {
         for (Bytes record : batch) {
-            if (record.isEmpty() || record.size() > recordBytesMax) {
-                throw new ConsensusError.TooLarge("record", record.size(), recordBytesMax)
+            if (record.isEmpty() || record.size() > recordBytesMax()) {
+                throw new ConsensusError.TooLarge("record", record.size(), recordBytesMax())
                         .asException();
             }
         }
@@ -123,7 +122,7 @@ final class WalLog implements ReplicaLog {
 
     @Override
     public int recordBytesMax() {
-        return recordBytesMax;
+        return WalFormat.RECORD_BYTES_MAX;
     }
 
     @Override

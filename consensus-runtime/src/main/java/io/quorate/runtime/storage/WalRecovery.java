@@ -218,10 +218,7 @@ final class WalRecovery {
                 from);
     }
 
-    /**
-     * Recreates an empty segment if the configured segment size has changed, because the maximum
-     * record size depends on it.
-     */
+    /** Recreates an empty segment that does not have the configured size. */
     private void resizeIfEmpty(int index, long segmentBytes) throws IOException {
         Segment segment = segments.get(index);
         boolean empty = index > end.segment() || end.at() == WalFormat.FIRST_BATCH;

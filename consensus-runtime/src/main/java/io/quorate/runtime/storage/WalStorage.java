@@ -45,7 +45,6 @@ public final class WalStorage implements Storage {
     private final LogMaintenance maintenance;
     private final Executor commitAndWait;
     private final boolean isShared;
-    private final int recordBytesMax;
     private final Disk disk;
     private final Ballast ballast;
     private final UUID incarnation;
@@ -74,8 +73,6 @@ public final class WalStorage implements Storage {
         this.incarnation = files.manifest().identity().incarnation();
         this.groups = new GroupLogs(opened.groups());
         this.snapshots = opened.snapshots();
-        this.recordBytesMax =
-                WalFormat.recordBytesMax(WalStorageProvider.segmentBytes(context.settings()));
         this.lane =
                 new CommitLane(
                         lanes,
@@ -167,12 +164,7 @@ public final class WalStorage implements Storage {
         GroupLog records = groups.getOrCreate(group);
         WalLog log =
                 new WalLog(
-                        records,
-                        lane,
-                        listener,
-                        recordBytesMax,
-                        maintenance::reclaimSoon,
-                        () -> closeLog(records));
+                        records, lane, listener, maintenance::reclaimSoon, () -> closeLog(records));
         open.put(group, log);
         return log;
     }

@@ -54,7 +54,7 @@ public final class WalStorageProvider implements StorageProvider {
                         32 << 20,
                         16 << 10,
                         1 << 30,
-                        "The size of a file of the log; no record is larger."),
+                        "The size of a file of the log; a larger record gets a file of its own."),
                 Setting.size(
                         BATCH_BYTES,
                         4 << 20,

@@ -22,43 +22,18 @@ import org.junit.jupiter.api.Test;
 /** A shared log frees its old segments by copying the records of quiet groups. */
 class RelocationTest {
     private static final Bytes LARGE = Bytes.utf8("x".repeat(20_000));
-    private static final Bytes SMALL = Bytes.utf8("small");
 
     private TestDisk disk = new TestDisk();
     private final ArrayDeque<Runnable> lane = new ArrayDeque<>();
 
     @Test
-    void aRecordThatIsLargerThanTheNewSegmentsStaysUntilItIsReleased() {
-        SharedStorage before = open("64KiB");
-        int number = before.allocate("toy");
-        openLog(before, number).append(List.of(LARGE, SMALL));
-        runLane();
-        disk = disk.afterPowerLoss();
-        SharedStorage storage = open("16KiB");
-        storage.retainOnly(Set.of(number));
-        ReplicaLog quiet = openLog(storage, number);
-        ReplicaLog busy = openLog(storage, storage.allocate("toy"));
-
-        fillSegments(busy);
-
-        assertThat(storage.failure()).isEmpty();
-        assertThat(quiet.read(1)).isEqualTo(LARGE);
-
-        quiet.release(2);
-        fillSegments(busy);
-
-        assertThat(quiet.read(2)).isEqualTo(SMALL);
-        assertThat(storage.logBytes()).isLessThanOrEqualTo(3 * (16 << 10));
-    }
-
-    @Test
-    void aRestartWithTheEarlierSegmentSizeFreesTheSegmentsBehindALargeRecord() {
+    void aRecordThatIsLargerThanTheNewSegmentsKeepsNoOthers() {
         SharedStorage before = open("64KiB");
         int quiet = before.allocate("toy");
         openLog(before, quiet).append(List.of(LARGE));
         runLane();
 
-        assertThat(bytesAfterARestart("16KiB", quiet)).isGreaterThan(600_000);
+        assertThat(bytesAfterARestart("16KiB", quiet)).isLessThan(8L * LARGE.size());
         assertThat(bytesAfterARestart("64KiB", quiet)).isLessThanOrEqualTo(3 * (64 << 10));
     }
 

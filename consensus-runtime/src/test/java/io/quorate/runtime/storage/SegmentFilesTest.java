@@ -34,7 +34,7 @@ class SegmentFilesTest {
                 assertThat(files.wantsSpare()).as("change %d failed", change).isTrue();
                 assertThat(files.manifest()).isEqualTo(EMPTY);
                 files.prepare();
-                assertThat(files.next().number()).isEqualTo(files.manifest().lastSegment());
+                assertThat(files.next(0).number()).isEqualTo(files.manifest().lastSegment());
                 return true;
             }
             assertThat(files.wantsSpare()).isFalse();

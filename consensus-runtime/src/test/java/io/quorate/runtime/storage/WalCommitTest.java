@@ -63,15 +63,15 @@ class WalCommitTest {
     }
 
     @Test
-    void theLargestRecordFitsAndALargerOneIsRefused() {
+    void aRecordMayExceedASegmentButNotTheLargestRecord() {
         TestDisk disk = new TestDisk();
         WalNode node = WalNode.open(disk);
         int max = node.log(0).log.recordBytesMax();
         node.log(0).append("small");
-        node.log(0).log.append(List.of(Bytes.wrap(new byte[max])));
+        node.log(0).log.append(List.of(Bytes.wrap(new byte[100_000])));
         node.log(0).append("small again");
         node.run();
-        assertThat(WalNode.open(disk.copy()).log(0).log.read(2).size()).isEqualTo(max);
+        assertThat(WalNode.open(disk.copy()).log(0).log.read(2).size()).isEqualTo(100_000);
         for (Bytes bad : List.of(Bytes.EMPTY, Bytes.wrap(new byte[max + 1]))) {
             assertThatThrownBy(() -> node.log(0).log.append(List.of(Bytes.utf8("fits"), bad)))
                     .isInstanceOfSatisfying(
@@ -82,7 +82,7 @@ class WalCommitTest {
     }
 
     @Test
-    void theRecordSizeFollowsTheSettingAtOnce() {
+    void segmentsOfAnEarlierSizeAreRead() {
         TestDisk disk = new TestDisk();
         WalNode.open(disk).run().storage.close();
         WalNode larger = WalNode.open(disk, 1 << 20).run();

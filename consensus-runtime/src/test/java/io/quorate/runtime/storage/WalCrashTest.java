@@ -208,6 +208,40 @@ class WalCrashTest {
         }
     }
 
+    /** The first one replaces an empty segment of a recovered log, the others a spare. */
+    private static void appendLargeRecords(WalNode node, Story story) {
+        for (int size : new int[] {20_000, 10, 17_000, 40_000, 10}) {
+            story.append(node, 0, size);
+            node.run();
+            story.listen(node);
+        }
+    }
+
+    @Test
+    void recordsThatAreLargerThanASegmentSurviveWhereverThePowerGoes() {
+        TestDisk empty = new TestDisk();
+        WalNode.open(empty).run().storage.close();
+        boolean hasDied = true;
+        for (int at = 0; hasDied; at++) {
+            for (Fate fate : Fate.values()) {
+                Story story = new Story();
+                TestDisk disk = empty.copy().dieBefore(at);
+                try {
+                    appendLargeRecords(WalNode.open(disk), story);
+                } catch (PowerLoss e) {
+                    // As planned.
+                }
+                hasDied = disk.isDead();
+                TestDisk back = disk.afterCrash(fate, new Random(at));
+                WalNode second = WalNode.open(back);
+                story.check(second);
+                appendLargeRecords(second, story);
+                assertThat(second.log(0).durableLsn()).isEqualTo(second.log(0).log.lastLsn());
+                story.check(WalNode.open(back.afterPowerLoss()));
+            }
+        }
+    }
+
     /** Appends a little, if it gets that far, and returns the disk after the power loss. */
     private static TestDisk live(TestDisk disk, Story story, Random random) {
         WalNode node = null;

@@ -44,6 +44,24 @@ class WalFullDiskTest {
         assertThat(WalNode.open(disk.copy()).log(0).replay()).hasSize((int) last);
     }
 
+    @Test
+    void aRecordThatIsLargerThanASegmentWaitsForFreeSpace() {
+        TestDisk disk = new TestDisk();
+        WalNode node = WalNode.open(disk).run();
+        node.log(0).append(RECORD);
+        node.run();
+        disk.full = true;
+        node.log(0).append("x".repeat(50_000), RECORD);
+        node.run().passTime().run();
+        assertThat(node.log(0).durableLsn()).isEqualTo(1);
+
+        disk.full = false;
+        node.passTime().run();
+
+        assertThat(node.log(0).failures).isEmpty();
+        assertThat(WalNode.open(disk.afterPowerLoss()).log(0).replay()).hasSize(3);
+    }
+
     /** The segment that is made in advance holds what comes after clients are refused. */
     @Test
     void aSpareSegmentIsLeftWhenTheDiskIsFull() {

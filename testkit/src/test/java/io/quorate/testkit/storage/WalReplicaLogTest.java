@@ -6,7 +6,7 @@ import java.util.Map;
 
 class WalReplicaLogTest extends ReplicaLogTck {
 
-    /** Small enough for several segments, large enough for the largest record of the kit. */
+    /** Small enough for several segments. */
     @Override
     protected Map<String, String> settings() {
         return Map.of("segment_bytes", "65536");
