@@ -5,8 +5,9 @@ import java.time.Duration;
 /**
  * The limits that every engine enforces.
  *
- * @param commandBytesMax the largest command; a larger one is refused with {@link
- *     ConsensusError.TooLarge} before anything happens
+ * @param commandBytesMax the largest command that this node admits; a larger one is refused with
+ *     {@link ConsensusError.TooLarge} before anything happens. The commands that other nodes have
+ *     admitted are replicated whatever their size. The project's storages allow 32 MiB
  * @param pendingProposalsMax the most pending proposals; an additional one is refused with {@link
  *     ConsensusError.Overloaded}
  * @param pendingBytesMax the largest total size of the pending commands

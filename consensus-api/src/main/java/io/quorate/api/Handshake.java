@@ -12,7 +12,7 @@ import java.util.UUID;
  *     restarted one
  * @param engine the engine's name
  * @param protocolVersion the version of the engine's messages
- * @param payloadBytesMax the largest payload that this node accepts
+ * @param payloadBytesMax this node's {@link TransportLimits#payloadBytesMax}
  */
 public record Handshake(
         ClusterId cluster,
@@ -46,6 +46,15 @@ public record Handshake(
             return mismatch("payload limit", payloadBytesMax, peer.payloadBytesMax);
         }
         return Optional.empty();
+    }
+
+    /**
+     * A copy with the payload limit of {@code peer}, which {@link #refuse} then accepts: for
+     * transports that {@linkplain Transport#carriedBytesMax carry} more than their own limit.
+     */
+    public Handshake withPayloadLimitOf(Handshake peer) {
+        return new Handshake(
+                cluster, node, incarnation, engine, protocolVersion, peer.payloadBytesMax);
     }
 
     private static Optional<ConsensusError> mismatch(String what, Object expected, Object actual) {

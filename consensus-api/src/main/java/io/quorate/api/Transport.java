@@ -45,13 +45,22 @@ public interface Transport extends AutoCloseable {
      * @return false if the envelope was dropped at once: unknown peer, full queue, not running.
      *     True does not guarantee the delivery
      * @throws ConsensusException with {@link ConsensusError.TooLarge} if the payload exceeds {@link
-     *     #payloadBytesMax}: it could never arrive
+     *     #carriedBytesMax}: it could never arrive
      * @throws IllegalArgumentException if the envelope names a sender other than this node
      */
     boolean send(Channel channel, Envelope envelope);
 
-    /** The size of the largest payload that can be sent. */
+    /** The size to which senders limit the payloads that they can split, such as batches. */
     int payloadBytesMax();
+
+    /**
+     * The size of the largest payload that can be sent and received; at least {@link
+     * #payloadBytesMax}. More lets a node replicate a command that a node with a higher limit has
+     * admitted, and lets nodes with different limits work together.
+     */
+    default int carriedBytesMax() {
+        return payloadBytesMax();
+    }
 
     /**
      * Replaces the list of peers. The transport connects to new peers, disconnects from removed

@@ -4,6 +4,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.api.TransportLimits;
 import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.Quorums;
 import io.quorate.runtime.core.CatchUpLog;
@@ -60,7 +61,11 @@ final class PaxosSettings {
                         "The most bytes of values that a leader has open; one larger value is"
                                 + " allowed."),
                 Setting.size(
-                        BATCH, 1 << 20, 1, 64 << 20, "How many bytes of values one message has."),
+                        BATCH,
+                        1 << 20,
+                        1,
+                        64 << 20,
+                        "How many bytes of values one message has, unless one value is larger. At most half of the transport's payload limit is used: 4 MiB in a server."),
                 Setting.size(
                         CACHE,
                         32 << 20,
@@ -140,13 +145,17 @@ final class PaxosSettings {
         Duration election = settings.duration(ELECTION);
         long tick = tick(settings).toNanos();
         long electionTicks = (election.toNanos() + tick - 1) / tick;
+        long batchMax =
+                Math.min(
+                        settings.size(BATCH),
+                        Math.min(payloadBytesMax, TransportLimits.CARRIED_BYTES_MAX) / 2);
         return new PaxosConfig(
                 TICKS_PER_HEARTBEAT,
                 Math.toIntExact(electionTicks),
                 settings.text(QUORUM),
                 (int) settings.number(WINDOW),
                 settings.size(WINDOW_BYTES),
-                (int) Math.max(1, Math.min(settings.size(BATCH), payloadBytesMax / 2)),
+                (int) Math.max(1, batchMax),
                 settings.size(CACHE),
                 settings.size(APPLY_AHEAD),
                 settings.number(SNAPSHOT),

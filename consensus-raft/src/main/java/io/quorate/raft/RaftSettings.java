@@ -3,6 +3,7 @@ package io.quorate.raft;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.api.TransportLimits;
 import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftConfig.Elections;
 import io.quorate.raft.core.RaftConfig.Flow;
@@ -86,7 +87,11 @@ final class RaftSettings {
                         "The reachable node with the highest priority leads; a node with 0 only if"
                                 + " its leader has no one else to hand over to. Each node has its own."),
                 Setting.size(
-                        BATCH, 1 << 20, 1, 64 << 20, "How many bytes of entries one message has."),
+                        BATCH,
+                        1 << 20,
+                        1,
+                        64 << 20,
+                        "How many bytes of entries one message has, unless one entry is larger. At most half of the transport's payload limit is used: 4 MiB in a server."),
                 Setting.number(
                         INFLIGHT_MESSAGES,
                         256,
@@ -183,13 +188,16 @@ final class RaftSettings {
      */
     static RaftConfig config(Settings settings, int payloadBytesMax) {
         SettingProblem.refuse(problems(settings));
-        long batchMax = Math.min(settings.size(BATCH), payloadBytesMax / 2);
+        long batchMax =
+                Math.min(
+                        settings.size(BATCH),
+                        Math.min(payloadBytesMax, TransportLimits.CARRIED_BYTES_MAX) / 2);
+        // Timeouts that differ by less than a tick keep their order.
+        int electionMin = ticks(ELECTION_MIN, settings);
+        int electionMax = Math.max(electionMin + 1, ticks(ELECTION_MAX, settings));
+        int stall = Math.max(electionMax + 1, ticks(STALL, settings));
         return new RaftConfig(
-                new Timing(
-                        TICKS_PER_HEARTBEAT,
-                        ticks(ELECTION_MIN, settings),
-                        ticks(ELECTION_MAX, settings),
-                        ticks(STALL, settings)),
+                new Timing(TICKS_PER_HEARTBEAT, electionMin, electionMax, stall),
                 new Elections(
                         settings.bool(PRE_VOTE),
                         settings.bool(CHECK_QUORUM),

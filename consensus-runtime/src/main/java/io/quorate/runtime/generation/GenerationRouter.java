@@ -234,6 +234,11 @@ final class GenerationRouter implements EnvelopeListener {
         }
 
         @Override
+        public int carriedBytesMax() {
+            return transport.carriedBytesMax();
+        }
+
+        @Override
         public void updatePeers(List<Member> members) {
             GenerationRouter.this.updatePeers(generation, members);
         }

@@ -49,6 +49,22 @@ public final class MemoryBudget {
             return tryAdd(1, commandBytes);
         }
 
+        /**
+         * Counts a peer's message or command if it fits. One that is larger than this node's own
+         * commands can be may never fit, so it may exceed a budget that is not yet used up.
+         */
+        boolean tryAddFromPeer(int bytes) {
+            if (tryAdd(bytes)) {
+                return true;
+            }
+            boolean mayExceed =
+                    bytes > bytesMax / 4 && own.get() < bytesMax / 4 && used.get() < bytesMax;
+            if (mayExceed) {
+                change((long) OVERHEAD_BYTES + bytes);
+            }
+            return mayExceed;
+        }
+
         /** Counts several requests whose commands have this total size, if all fit. */
         boolean tryAdd(int requests, long commandBytes) {
             if (bytesMax == Long.MAX_VALUE) {

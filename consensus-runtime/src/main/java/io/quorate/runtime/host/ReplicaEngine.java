@@ -57,17 +57,19 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     private final EngineContext context;
     private final Lanes lanes;
     private final List<EngineListener> listeners = new CopyOnWriteArrayList<>();
-    private final AtomicInteger pendingProposals = new AtomicInteger();
-    private final AtomicLong pendingBytes = new AtomicLong();
     private final AtomicInteger pendingReads = new AtomicInteger();
     private final AtomicLong unreadBytes = new AtomicLong();
     private final IntConsumer releaseCapacity = this::releaseOne;
-    private final MemoryBudget.Share proposalShare;
+    private final ProposalCapacity capacity;
     private final MemoryBudget.Share messageShare;
     private final Counters counters = new Counters();
 
     private volatile @Nullable CoreLoop<M> loop;
     private volatile @Nullable ConsensusError failedAtStart;
+
+    /** The largest command that the transport and the log hold. Set before {@link #loop}. */
+    private int replicableBytesMax = Integer.MAX_VALUE;
+
     private @Nullable ReplicaLog log;
     private boolean started;
     private boolean closed;
@@ -77,9 +79,9 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         this.context = context;
         this.lanes = lanes;
         MemoryBudget budget = NodeBudget.of(context).requests();
-        this.proposalShare = budget.open();
+        this.capacity = new ProposalCapacity(context.limits(), budget.open());
         this.messageShare = budget.open();
-        checkFits("the transport's largest payload", context.transport().payloadBytesMax());
+        checkFits("the transport's largest payload", context.transport().carriedBytesMax());
     }
 
     /**
@@ -101,7 +103,15 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     }
 
     private void checkFits(String what, int bytes) {
-        context.limits().checkCommandFits(spec.commandOverheadBytesMax(), what, bytes);
+        int commandBytes = context.limits().commandBytesMax();
+        int fitting = bytes - spec.commandOverheadBytesMax();
+        replicableBytesMax = Math.min(replicableBytesMax, fitting);
+        if (commandBytes > fitting) {
+            throw new ConsensusError.Invalid(
+                            "commandBytesMax is %d, but %s holds a command of at most %d bytes; lower it"
+                                    .formatted(commandBytes, what, fitting))
+                    .asException();
+        }
     }
 
     @Override
@@ -172,12 +182,16 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         if (running == null) {
             return refused(whyIdle());
         }
-        if (command.size() > limits.commandBytesMax()) {
-            return refused(
-                    new ConsensusError.TooLarge(
-                            "command", command.size(), limits.commandBytesMax()));
+        boolean isWithinLimit = command.size() <= limits.commandBytesMax();
+        // The limit of a submitted command is that of the node to which it was submitted.
+        int bytesMax = SessionMark.begins(command) ? replicableBytesMax : limits.commandBytesMax();
+        if (command.size() > bytesMax) {
+            return refused(new ConsensusError.TooLarge("command", command.size(), bytesMax));
         }
-        ConsensusError full = reserve(1, command.size());
+        ConsensusError full =
+                isWithinLimit
+                        ? capacity.reserve(1, command.size())
+                        : capacity.reserveFromPeer(command.size());
         if (full != null) {
             return refused(full);
         }
@@ -194,12 +208,13 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         if (running == null
                 || count == 0
                 || hasTooLarge(commands)
-                || reserve(count, bytes) != null) {
+                || capacity.reserve(count, bytes) != null) {
             // Propose the commands one by one, so that those within the limits are admitted, and
             // each of the rest gets its own error.
             return ConsensusEngine.super.proposeAll(commands);
         }
-        ProposalBatch batch = new ProposalBatch(commands, deadline(), () -> release(count, bytes));
+        ProposalBatch batch =
+                new ProposalBatch(commands, deadline(), () -> capacity.release(count, bytes));
         running.propose(batch, bytes);
         return batch.outcomes();
     }
@@ -226,36 +241,8 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         return CompletableFuture.completedFuture(new ProposalResult.Refused(why));
     }
 
-    private @Nullable ConsensusError reserve(int count, long bytes) {
-        EngineLimits limits = context.limits();
-        if (pendingProposals.addAndGet(count) > limits.pendingProposalsMax()) {
-            pendingProposals.addAndGet(-count);
-            return new ConsensusError.Overloaded("pending proposals", limits.pendingProposalsMax());
-        }
-        if (pendingBytes.addAndGet(bytes) > limits.pendingBytesMax()) {
-            free(count, bytes);
-            return new ConsensusError.Overloaded(
-                    "bytes of pending proposals", limits.pendingBytesMax());
-        }
-        if (!proposalShare.tryAdd(count, bytes)) {
-            free(count, bytes);
-            return proposalShare.overloaded();
-        }
-        return null;
-    }
-
     private void releaseOne(int bytes) {
-        release(1, bytes);
-    }
-
-    private void release(int count, long bytes) {
-        proposalShare.remove(count, bytes);
-        free(count, bytes);
-    }
-
-    private void free(int count, long bytes) {
-        pendingProposals.addAndGet(-count);
-        pendingBytes.addAndGet(-bytes);
+        capacity.release(1, bytes);
     }
 
     @Override
@@ -395,7 +382,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         running.stop();
         lanes.close();
         running.close();
-        proposalShare.close();
+        capacity.close();
         messageShare.close();
         if (log != null) {
             log.close();
@@ -418,7 +405,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         }
         int bytes = envelope.payload().size();
         if (unreadBytes.getAndAdd(bytes) > context.limits().pendingBytesMax()
-                || (bytes > UNCOUNTED_BYTES && !messageShare.tryAdd(bytes))) {
+                || (bytes > UNCOUNTED_BYTES && !messageShare.tryAddFromPeer(bytes))) {
             unreadBytes.addAndGet(-bytes);
             counters.add(Count.MESSAGES_DROPPED);
             return;

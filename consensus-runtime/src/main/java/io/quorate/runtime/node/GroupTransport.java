@@ -176,6 +176,11 @@ final class GroupTransport implements Transport {
     }
 
     @Override
+    public int carriedBytesMax() {
+        return shared.carriedBytesMax() - Frame.HEADER_BYTES;
+    }
+
+    @Override
     public TlsStatus tls() {
         return shared.tls();
     }

@@ -174,11 +174,11 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     /**
      * Called when this node has applied a submitted command. The outcome normally comes from the
-     * leader, but the leader cannot send one that is too large for an envelope. In that case, this
-     * completes the command with the outcome from this node's own state machine.
+     * leader, but a large one may exceed the leader's payload limit. In that case, this completes
+     * the command with the outcome from this node's own state machine.
      */
     private void onApplied(long session, long sequence, Bytes outcome) {
-        if (!link.fits(outcome) && running != null) {
+        if (!link.isSentByAll(outcome) && running != null) {
             lanes.loop(() -> running().submitter.onOutcomes(Run.of(session, sequence, outcome)));
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
+import io.quorate.runtime.host.SessionMark;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ sealed interface SessionCommand {
      * The prefix that identifies session commands, each {@link Outcome} that is not a plain result,
      * and snapshots that contain sessions.
      */
-    Bytes MARK = Bytes.wrap(new byte[] {0, -11, 83, 117, 98, 45, -62, 113});
+    Bytes MARK = SessionMark.BYTES;
 
     /** {@link #MARK} as one number. */
     long MARK_BITS = MARK.getLong(0);
@@ -126,7 +127,7 @@ sealed interface SessionCommand {
 
     /** Whether a command or a result begins with {@link #MARK}. */
     static boolean isMarked(Bytes bytes) {
-        return bytes.size() >= Long.BYTES && bytes.getLong(0) == MARK_BITS;
+        return SessionMark.begins(bytes);
     }
 
     /** The number of decisions before the first session command. */

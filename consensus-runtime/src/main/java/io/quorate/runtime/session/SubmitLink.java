@@ -9,6 +9,7 @@ import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.api.TransportLimits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,11 +64,30 @@ final class SubmitLink {
     SubmitLink(EngineContext context) {
         this.context = context;
         this.transport = context.transport();
+        context.limits()
+                .checkCommandFits(
+                        ITEM_HEADER_BYTES,
+                        "the transport's payloadBytesMax",
+                        transport.payloadBytesMax());
+    }
+
+    /**
+     * Whether every node sends an item with this body, whatever its limits. A larger one arrives
+     * only from a node whose payload limit holds it.
+     */
+    boolean isSentByAll(Bytes body) {
+        return ITEM_HEADER_BYTES + (long) body.size()
+                <= Math.min(transport.payloadBytesMax(), smallBytesMax());
+    }
+
+    private int smallBytesMax() {
+        return Math.min(BATCH_BYTES_MAX, transport.carriedBytesMax());
     }
 
     /** Whether an item with this body fits into an envelope. Others are not sent. */
-    boolean fits(Bytes body) {
-        return body.size() <= transport.payloadBytesMax() - ITEM_HEADER_BYTES;
+    private boolean fits(Bytes body) {
+        int ownBytesMax = Math.min(transport.payloadBytesMax(), TransportLimits.CARRIED_BYTES_MAX);
+        return body.size() <= Math.max(smallBytesMax(), ownBytesMax) - ITEM_HEADER_BYTES;
     }
 
     void listen(Receiver receiver) {

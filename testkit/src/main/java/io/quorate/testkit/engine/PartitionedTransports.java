@@ -104,6 +104,11 @@ final class PartitionedTransports implements TransportProvider {
         }
 
         @Override
+        public int carriedBytesMax() {
+            return transport.carriedBytesMax();
+        }
+
+        @Override
         public void updatePeers(List<Member> members) {
             transport.updatePeers(members);
         }

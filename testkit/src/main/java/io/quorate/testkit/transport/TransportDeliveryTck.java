@@ -348,7 +348,12 @@ abstract class TransportDeliveryTck extends TransportFixture {
                 one, Channel.BULK, envelope(ONE, TWO, Bytes.wrap(new byte[max - 1])), atTwo);
         sendUntilItArrives(one, Channel.BULK, envelope(ONE, TWO, Bytes.wrap(new byte[max])), atTwo);
         sendUntilItArrives(one, Channel.BULK, envelope(ONE, TWO, Bytes.EMPTY), atTwo);
-        Envelope tooLarge = envelope(ONE, TWO, Bytes.wrap(new byte[max + 1]));
+        int carried = one.carriedBytesMax();
+        assertThat(carried).isGreaterThanOrEqualTo(max);
+        Bytes beyondQueue =
+                Bytes.wrap(new byte[(int) Math.min(carried, LIMITS.queueBytesMax() + 1)]);
+        sendUntilItArrives(one, Channel.BULK, envelope(ONE, TWO, beyondQueue), atTwo);
+        Envelope tooLarge = envelope(ONE, TWO, Bytes.wrap(new byte[carried + 1]));
         assertThatThrownBy(() -> one.send(Channel.BULK, tooLarge))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,

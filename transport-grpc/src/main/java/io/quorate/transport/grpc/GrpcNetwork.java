@@ -25,6 +25,11 @@ final class GrpcNetwork implements Network {
     }
 
     @Override
+    public boolean carriesLargePayloads() {
+        return true;
+    }
+
+    @Override
     public Running start(HostPort address, Inbound inbound) {
         GrpcThreads threads = new GrpcThreads(inbound.local());
         GrpcContext context = new GrpcContext(inbound.local(), tls, threads);

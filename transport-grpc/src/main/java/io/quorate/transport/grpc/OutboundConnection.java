@@ -229,7 +229,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         Optional<CertificateIdentity> proven =
                 call == null ? Optional.empty() : context.peer(call.getAttributes());
         return Greeting.refuseCalled(
-                        context.node().handshake(),
+                        context.node().handshakeFor(theirs),
                         theirs,
                         link.peer(),
                         context.tls() != null,

@@ -75,7 +75,7 @@ final class PeerCalls {
                 context.node().handshake().cluster(),
                 from,
                 context.node().handshake().node(),
-                context.node().limits().payloadBytesMax());
+                context.node().carriedBytesMax());
     }
 
     private Metadata ownGreeting() {

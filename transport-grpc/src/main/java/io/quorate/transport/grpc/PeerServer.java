@@ -91,7 +91,7 @@ final class PeerServer {
                         .withChildOption(READ_BUFFERS, reads())
                         .directExecutor()
                         .callExecutor(new Executors(context.threads().workers()))
-                        .maxInboundMessageSize(Wire.batchBytesMax(context.node().limits()))
+                        .maxInboundMessageSize(Wire.batchBytesMax(context.node().carriedBytesMax()))
                         .maxInboundMetadataSize(Wire.METADATA_BYTES_MAX)
                         .maxConcurrentCallsPerConnection(CALLS_MAX)
                         .maxRstFramesPerWindow(RESETS_MAX, RESETS_SECONDS)

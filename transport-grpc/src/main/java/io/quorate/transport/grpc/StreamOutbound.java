@@ -56,7 +56,7 @@ final class StreamOutbound implements Outbound {
         this.batchBytesMax =
                 Math.min(
                         context.settings().batchBytesMax(),
-                        Wire.batchBytesMax(context.node().limits()));
+                        Wire.batchBytesMax(context.node().limits().payloadBytesMax()));
     }
 
     // ---- called by any thread ----

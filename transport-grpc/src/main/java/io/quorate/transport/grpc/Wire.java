@@ -12,7 +12,6 @@ import io.grpc.protobuf.ProtoServiceDescriptorSupplier;
 import io.grpc.protobuf.ProtoUtils;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
-import io.quorate.api.TransportLimits;
 import io.quorate.transport.grpc.v1.Batch;
 import io.quorate.transport.grpc.v1.Beat;
 import io.quorate.transport.grpc.v1.Item;
@@ -106,12 +105,9 @@ final class Wire {
                 .build();
     }
 
-    /**
-     * The largest batch that a node may send. It depends only on the payload limit, which the
-     * handshake guarantees to be equal on both sides.
-     */
-    static int batchBytesMax(TransportLimits limits) {
-        return Math.max(BATCH_BYTES_MIN, limits.payloadBytesMax() + ITEM_OVERHEAD_MAX);
+    /** The largest batch, given the largest payload. */
+    static int batchBytesMax(int payloadBytesMax) {
+        return Math.max(BATCH_BYTES_MIN, payloadBytesMax + ITEM_OVERHEAD_MAX);
     }
 
     /** The encoded size of {@code envelope} in a batch. */

@@ -28,6 +28,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.HostPort;
 import io.quorate.api.Transport;
+import io.quorate.api.TransportLimits;
 import io.quorate.testkit.net.TcpProxy;
 import io.quorate.testkit.transport.TransportRig;
 import io.quorate.transport.grpc.v1.Beat;
@@ -169,7 +170,8 @@ class ServerLimitsTest {
 
     @Test
     void aBatchAboveTheLimitEndsItsCallOnly() throws Exception {
-        assertThat(outcome(greeting(), "", new byte[2 << 20]).isOk()).isFalse();
+        byte[] tooLarge = new byte[TransportLimits.CARRIED_BYTES_MAX + (1 << 20)];
+        assertThat(outcome(greeting(), "", tooLarge).isOk()).isFalse();
         assertAlive();
     }
 
@@ -177,7 +179,7 @@ class ServerLimitsTest {
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
     void aCompressedBombIsNotUnpacked(String encoding) throws Exception {
-        byte[] zeros = new byte[32 << 20];
+        byte[] zeros = new byte[TransportLimits.CARRIED_BYTES_MAX + (1 << 20)];
         byte[] bomb = encoding.equals("zstd") ? Zstd.compress(zeros) : gzip(zeros);
         channel.shutdownNow();
         channel =

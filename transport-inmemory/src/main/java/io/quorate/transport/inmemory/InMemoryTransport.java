@@ -91,9 +91,9 @@ final class InMemoryTransport implements Transport {
 
     @Override
     public boolean send(Channel channel, Envelope envelope) {
-        if (envelope.payload().size() > limits.payloadBytesMax()) {
+        if (envelope.payload().size() > carriedBytesMax()) {
             throw new ConsensusError.TooLarge(
-                            "payload", envelope.payload().size(), limits.payloadBytesMax())
+                            "payload", envelope.payload().size(), carriedBytesMax())
                     .asException();
         }
         if (!envelope.from().equals(context.handshake().node())) {
@@ -157,6 +157,11 @@ final class InMemoryTransport implements Transport {
     @Override
     public int payloadBytesMax() {
         return limits.payloadBytesMax();
+    }
+
+    @Override
+    public int carriedBytesMax() {
+        return Math.max(limits.payloadBytesMax(), TransportLimits.CARRIED_BYTES_MAX);
     }
 
     @Override

@@ -63,6 +63,7 @@ final class Link {
 
     private @Nullable String disagreement(InMemoryTransport self, InMemoryTransport target) {
         return self.handshake()
+                .withPayloadLimitOf(target.handshake())
                 .refuse(target.handshake(), peer)
                 .map(ConsensusError::message)
                 .orElse(null);
@@ -71,8 +72,7 @@ final class Link {
     /** Reserves space for one envelope in the send queue; false if the queue is full. */
     synchronized boolean reserve(Channel channel, int bytes) {
         Queue queue = queue(channel);
-        if (queue.envelopes >= limits.queueEnvelopesMax()
-                || queue.bytes + bytes > limits.queueBytesMax()) {
+        if (!limits.queueTakes(queue.envelopes, queue.bytes, bytes)) {
             return false;
         }
         queue.envelopes++;

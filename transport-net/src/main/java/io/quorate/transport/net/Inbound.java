@@ -125,7 +125,7 @@ public final class Inbound {
     public Optional<String> refusal(Greeting theirs, Optional<CertificateIdentity> proven) {
         NodeId from = theirs.handshake().node();
         Optional<String> refusal =
-                Greeting.refuseCaller(local.handshake(), theirs, secure, proven)
+                Greeting.refuseCaller(local.handshakeFor(theirs), theirs, secure, proven)
                         .map(ConsensusError::message);
         if (refusal.isPresent()) {
             reportRefusal(from, refusal.get());

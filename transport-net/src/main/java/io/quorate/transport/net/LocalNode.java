@@ -12,8 +12,29 @@ import java.util.concurrent.TimeUnit;
  * @param handshake this node's identity
  * @param settings the transport's settings
  * @param limits the limits for payloads and queues
+ * @param carriesLargePayloads see {@link Network#carriesLargePayloads}
  */
-public record LocalNode(Handshake handshake, NetSettings settings, TransportLimits limits) {
+public record LocalNode(
+        Handshake handshake,
+        NetSettings settings,
+        TransportLimits limits,
+        boolean carriesLargePayloads) {
+    /** A node whose network receives payloads only up to its own limit. */
+    public LocalNode(Handshake handshake, NetSettings settings, TransportLimits limits) {
+        this(handshake, settings, limits, false);
+    }
+
+    /** The size of the largest payload that this node sends and receives. */
+    public int carriedBytesMax() {
+        return Math.max(
+                limits.payloadBytesMax(),
+                carriesLargePayloads ? TransportLimits.CARRIED_BYTES_MAX : 0);
+    }
+
+    /** The handshake with which that of a peer must agree. */
+    public Handshake handshakeFor(Greeting theirs) {
+        return carriesLargePayloads ? handshake.withPayloadLimitOf(theirs.handshake()) : handshake;
+    }
 
     /**
      * The greeting that this node sends when it calls {@code to}; if {@code to} is empty, the

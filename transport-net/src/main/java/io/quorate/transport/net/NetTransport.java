@@ -93,7 +93,12 @@ public final class NetTransport implements Transport {
                     .asException();
         }
         this.context = context;
-        this.local = new LocalNode(context.handshake(), settings, context.limits());
+        this.local =
+                new LocalNode(
+                        context.handshake(),
+                        settings,
+                        context.limits(),
+                        network.carriesLargePayloads());
         this.network = network;
         this.tls = tls;
         this.address = HostPort.parse(context.listenAddress());
@@ -150,9 +155,8 @@ public final class NetTransport implements Transport {
     @Override
     public boolean send(Channel channel, Envelope envelope) {
         int size = envelope.payload().size();
-        if (size > context.limits().payloadBytesMax()) {
-            throw new ConsensusError.TooLarge("payload", size, context.limits().payloadBytesMax())
-                    .asException();
+        if (size > carriedBytesMax()) {
+            throw new ConsensusError.TooLarge("payload", size, carriedBytesMax()).asException();
         }
         if (!envelope.from().equals(self())
                 || !envelope.cluster().equals(context.handshake().cluster())) {
@@ -174,6 +178,11 @@ public final class NetTransport implements Transport {
     @Override
     public int payloadBytesMax() {
         return context.limits().payloadBytesMax();
+    }
+
+    @Override
+    public int carriedBytesMax() {
+        return local.carriedBytesMax();
     }
 
     @Override

@@ -17,6 +17,14 @@ public interface Network {
      */
     Running start(HostPort address, Inbound inbound);
 
+    /**
+     * Whether it receives payloads of up to {@link LocalNode#carriedBytesMax}, instead of only up
+     * to its own limit. Otherwise, nodes with different payload limits refuse each other.
+     */
+    default boolean carriesLargePayloads() {
+        return false;
+    }
+
     /** A network between its start and its close. */
     interface Running {
 

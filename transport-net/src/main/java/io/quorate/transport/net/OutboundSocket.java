@@ -108,7 +108,7 @@ final class OutboundSocket {
         boolean secure = local.settings().tls().isPresent();
         Optional<ConsensusError> mismatch =
                 Greeting.refuseCalled(
-                        local.handshake(),
+                        local.handshakeFor(response.greeting()),
                         response.greeting(),
                         link.peer(),
                         secure,

@@ -11,7 +11,8 @@ import java.util.function.ToIntFunction;
 /**
  * The envelopes that wait for one peer on one channel. Thread-safe.
  *
- * <p>Invariant: it never holds more envelopes or bytes of payload than the limits allow.
+ * <p>Invariant: it never holds more envelopes or bytes of payload than {@link
+ * TransportLimits#queueTakes} allows.
  *
  * <p>It is open while a connection exists or is being opened. While closed it refuses envelopes, so
  * that no outdated ones arrive after an outage.
@@ -45,9 +46,7 @@ public final class SendQueue {
     /** Queues an envelope; false if the queue is full or closed. */
     public synchronized boolean offer(Envelope envelope) {
         int size = envelope.payload().size();
-        if (!open
-                || waiting.size() >= limits.queueEnvelopesMax()
-                || bytes + size > limits.queueBytesMax()) {
+        if (!open || !limits.queueTakes(waiting.size(), bytes, size)) {
             return false;
         }
         waiting.add(envelope);

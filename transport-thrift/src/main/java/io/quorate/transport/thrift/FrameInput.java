@@ -1,5 +1,6 @@
 package io.quorate.transport.thrift;
 
+import io.quorate.transport.net.NetSettings;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -33,8 +34,20 @@ final class FrameInput {
                             + bytesMax
                             + " are allowed");
         }
+        if (size > NetSettings.BATCH_BYTES_MAX) {
+            return asItArrives(size);
+        }
         byte[] frame = new byte[size];
         in.readFully(frame);
+        return frame;
+    }
+
+    /** Reads a large frame, without taking memory for bytes that were only announced. */
+    private byte[] asItArrives(int size) throws IOException {
+        byte[] frame = in.readNBytes(size);
+        if (frame.length < size) {
+            throw new EOFException();
+        }
         return frame;
     }
 }

@@ -5,7 +5,6 @@ import com.github.luben.zstd.ZstdException;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.api.TransportLimits;
 import io.quorate.transport.thrift.v1.Packed;
 import io.quorate.transport.thrift.v1.PeerService;
 import java.nio.ByteBuffer;
@@ -25,13 +24,13 @@ final class FrameReader {
 
     private static final int NAME_SHOWN = 40;
 
-    private final TransportLimits limits;
+    private final int payloadBytesMax;
     private final BatchReader batches;
     private long ping;
 
-    FrameReader(ClusterId cluster, NodeId from, NodeId to, TransportLimits limits) {
-        this.limits = limits;
-        this.batches = new BatchReader(cluster, from, to, limits.payloadBytesMax());
+    FrameReader(ClusterId cluster, NodeId from, NodeId to, int payloadBytesMax) {
+        this.payloadBytesMax = payloadBytesMax;
+        this.batches = new BatchReader(cluster, from, to, payloadBytesMax);
     }
 
     /**
@@ -80,12 +79,12 @@ final class FrameReader {
             throw invalid("a compressed batch without content");
         }
         int size = packed.plainBytes;
-        if (size < 1 || size > Wire.batchBytesMax(limits)) {
+        if (size < 1 || size > Wire.batchBytesMax(payloadBytesMax)) {
             throw invalid(
                     "a compressed batch of "
                             + size
                             + " bytes, where 1 to "
-                            + Wire.batchBytesMax(limits)
+                            + Wire.batchBytesMax(payloadBytesMax)
                             + " are allowed");
         }
         byte[] plain = new byte[size];

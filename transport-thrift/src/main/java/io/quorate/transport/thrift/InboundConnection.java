@@ -92,8 +92,9 @@ final class InboundConnection implements Inflow {
 
     private void receive(NodeId from, InboundSession session) throws IOException {
         Handshake self = local.handshake();
-        FrameReader reader = new FrameReader(self.cluster(), from, self.node(), local.limits());
-        int frameBytesMax = Wire.frameBytesMax(local.limits());
+        FrameReader reader =
+                new FrameReader(self.cluster(), from, self.node(), local.carriedBytesMax());
+        int frameBytesMax = Wire.frameBytesMax(local.carriedBytesMax());
         try (Keepalives.Sender sender = keepalives.register(framed.output(), this)) {
             while (!socket.isClosed()) {
                 List<Envelope> batch = reader.read(framed.input().next(frameBytesMax));

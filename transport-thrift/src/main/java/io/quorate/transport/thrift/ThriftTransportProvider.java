@@ -73,7 +73,7 @@ public final class ThriftTransportProvider implements TransportProvider {
         return new NetTransport(
                 context,
                 settings,
-                (address, inbound) -> ThriftProtocol.start(address, inbound, tls),
+                new ThriftNetwork(tls),
                 Optional.ofNullable(tls).map(Tls::reload));
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.transport.thrift;
 
 import io.quorate.api.Envelope;
-import io.quorate.api.TransportLimits;
 import io.quorate.transport.net.NetSettings;
 import io.quorate.transport.net.SendQueue;
 import org.apache.thrift.TConfiguration;
@@ -36,20 +35,20 @@ final class Wire {
 
     private Wire() {}
 
-    /** The size of the largest encoded batch that a node sends. */
-    static int batchBytesMax(TransportLimits limits) {
+    /** The size of the largest encoded batch, given the largest payload. */
+    static int batchBytesMax(int payloadBytesMax) {
         return (int)
                 Math.min(
                         Integer.MAX_VALUE - 4 * MESSAGE_BYTES_MAX,
                         Math.max(
                                         NetSettings.BATCH_BYTES_MAX,
-                                        (long) limits.payloadBytesMax() + ITEM_BYTES_MAX)
+                                        (long) payloadBytesMax + ITEM_BYTES_MAX)
                                 + MESSAGE_BYTES_MAX);
     }
 
-    /** The size of the largest frame that a node sends after the handshake. */
-    static int frameBytesMax(TransportLimits limits) {
-        return batchBytesMax(limits) + MESSAGE_BYTES_MAX;
+    /** The size of the largest frame after the handshake, given the largest payload. */
+    static int frameBytesMax(int payloadBytesMax) {
+        return batchBytesMax(payloadBytesMax) + MESSAGE_BYTES_MAX;
     }
 
     /** An upper bound for the encoded size of {@code envelope} in a batch. */

@@ -7,7 +7,6 @@ import com.github.luben.zstd.Zstd;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
-import io.quorate.api.TransportLimits;
 import io.quorate.testkit.transport.TransportRig;
 import io.quorate.transport.net.Greeting;
 import io.quorate.transport.thrift.v1.Batch;
@@ -41,9 +40,8 @@ import org.apache.thrift.protocol.TCompactProtocol;
 class FrameTest {
 
     private static final int PAYLOAD_MAX = 4_096;
-    private static final TransportLimits LIMITS = new TransportLimits(PAYLOAD_MAX, 64, 1 << 20);
     private static final FrameReader READER =
-            new FrameReader(TransportRig.CLUSTER, TransportRig.ONE, TransportRig.TWO, LIMITS);
+            new FrameReader(TransportRig.CLUSTER, TransportRig.ONE, TransportRig.TWO, PAYLOAD_MAX);
 
     private static final com.sun.management.ThreadMXBean THREADS =
             (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -82,7 +80,7 @@ class FrameTest {
         try {
             call.on(new PeerService.Client(new TCompactProtocol(new FrameOutput(out))));
             FrameInput in = new FrameInput(new ByteArrayInputStream(out.toByteArray()));
-            return in.next(Wire.frameBytesMax(LIMITS));
+            return in.next(Wire.frameBytesMax(PAYLOAD_MAX));
         } catch (TException | IOException | DataFormatException e) {
             throw new AssertionError(e);
         }
@@ -178,10 +176,7 @@ class FrameTest {
         }
         FrameReader reader =
                 new FrameReader(
-                        TransportRig.CLUSTER,
-                        TransportRig.ONE,
-                        TransportRig.TWO,
-                        new TransportLimits(2_000_000, 1, 2 << 20));
+                        TransportRig.CLUSTER, TransportRig.ONE, TransportRig.TWO, 2_000_000);
         FrameInput in = new FrameInput(new ByteArrayInputStream(out.toByteArray()));
         for (int size : sizes) {
             assertThat(reader.read(in.next(4 << 20)).get(0).payload().size()).isEqualTo(size);
@@ -287,7 +282,7 @@ class FrameTest {
     void compressedBombsAreRefused() throws TException {
         byte[] zeros = new byte[64 << 20];
         byte[] bomb = Zstd.compress(zeros);
-        int allowed = Wire.batchBytesMax(LIMITS);
+        int allowed = Wire.batchBytesMax(PAYLOAD_MAX);
         assertRefused(deliverPacked(zeros.length, bomb), "bytes, where 1 to");
         assertRefused(deliverPacked(allowed + 1, bomb), "bytes, where 1 to");
         assertRefused(deliverPacked(-1, bomb), "bytes, where 1 to");
@@ -314,7 +309,7 @@ class FrameTest {
         mutate(deliver(batch), 1_000_000, 512 << 10, READER::read);
         byte[] plain = plain(new EnvelopeBatch(batch));
         // A mutated frame may announce the largest batch there is.
-        long largest = Wire.batchBytesMax(LIMITS) + (512L << 10);
+        long largest = Wire.batchBytesMax(PAYLOAD_MAX) + (512L << 10);
         mutate(deliverPacked(plain.length, Zstd.compress(plain)), 20_000, largest, READER::read);
     }
 

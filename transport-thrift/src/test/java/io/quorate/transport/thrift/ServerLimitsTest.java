@@ -105,7 +105,7 @@ class ServerLimitsTest {
 
     @Test
     void aLaterFrameOutOfBoundsEndsTheConnection() throws Exception {
-        int size = Wire.frameBytesMax(TransportRig.LIMITS) + 1;
+        int size = Wire.frameBytesMax(two.carriedBytesMax()) + 1;
         try (StockClient caller = new StockClient(two.address())) {
             caller.hello(ONE, TWO);
             caller.send(java.nio.ByteBuffer.allocate(4).putInt(size).array());
