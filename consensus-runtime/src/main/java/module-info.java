@@ -7,6 +7,7 @@ module io.quorate.runtime {
     exports io.quorate.runtime;
     exports io.quorate.runtime.core;
     exports io.quorate.runtime.generation;
+    exports io.quorate.runtime.history;
     exports io.quorate.runtime.host;
     exports io.quorate.runtime.node;
     exports io.quorate.runtime.repair;

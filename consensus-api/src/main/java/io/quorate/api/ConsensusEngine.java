@@ -164,6 +164,14 @@ public interface ConsensusEngine extends AutoCloseable {
     void addListener(EngineListener listener);
 
     /**
+     * Stops the replica for an error that another part of the node has found. Quorate's engines
+     * then report it as a failure of their own; by default, the engine is closed.
+     */
+    default void stopFor(ConsensusError error) {
+        close();
+    }
+
+    /**
      * Stops the engine, within 10 s. Pending proposals end as {@link ProposalResult.Refused} or
      * {@link ProposalResult.Unknown}, depending on whether they may still take effect. When it
      * returns, no thread of the engine runs and nothing is applied any more. Does nothing the

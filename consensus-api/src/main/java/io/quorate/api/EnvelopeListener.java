@@ -1,5 +1,8 @@
 package io.quorate.api;
 
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /** Receives envelopes. */
 @FunctionalInterface
 public interface EnvelopeListener {
@@ -9,6 +12,17 @@ public interface EnvelopeListener {
      * payload. If it throws, the exception is logged and the envelope counts as dropped.
      */
     void onEnvelope(Channel channel, Envelope envelope);
+
+    /**
+     * Receives an envelope from a transport that knows on which connection it arrived. Only with
+     * this method can a node tell a peer from a node of another cluster that has the same name and
+     * ID, so a transport should call it, and a listener that wraps another should pass it on.
+     *
+     * @param presented the {@link Handshake#incarnation} of the sender; null if it is unknown
+     */
+    default void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
+        onEnvelope(channel, envelope);
+    }
 
     /**
      * Whether this listener always returns quickly: it never blocks, and never calls {@link
@@ -25,6 +39,11 @@ public interface EnvelopeListener {
             @Override
             public void onEnvelope(Channel channel, Envelope envelope) {
                 listener.onEnvelope(channel, envelope);
+            }
+
+            @Override
+            public void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
+                listener.onEnvelope(channel, envelope, presented);
             }
 
             @Override

@@ -8,8 +8,8 @@ import java.util.UUID;
  *
  * @param cluster the cluster
  * @param node the node that sends this handshake
- * @param incarnation a random number for each new data directory: distinguishes a wiped node from a
- *     restarted one
+ * @param incarnation a random number that tells this node from others with its ID. It may change
+ *     with each start; a transport only {@linkplain EnvelopeListener passes it on}
  * @param engine the engine's name
  * @param protocolVersion the version of the engine's messages
  * @param payloadBytesMax this node's {@link TransportLimits#payloadBytesMax}

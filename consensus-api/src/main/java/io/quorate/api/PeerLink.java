@@ -79,6 +79,27 @@ public record PeerLink(
                 -1);
     }
 
+    /** This status, for a link whose peer is refused for {@code reason}. */
+    public PeerLink refused(String reason) {
+        return new PeerLink(
+                peer,
+                address,
+                false,
+                sent,
+                sentBytes,
+                batches,
+                encodedBytes,
+                wireBytes,
+                received,
+                receivedBytes,
+                dropped,
+                queued,
+                connects,
+                roundTripNanos,
+                Optional.of(reason),
+                lostMillis);
+    }
+
     /** The average number of envelopes in a batch; 0 if none was sent. */
     public double envelopesPerBatch() {
         return batches == 0 ? 0 : (double) sent / batches;

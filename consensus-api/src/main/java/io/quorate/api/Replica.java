@@ -44,6 +44,9 @@ public final class Replica implements AutoCloseable {
     private final StateMachine stateMachine;
     private final OpenParts parts;
 
+    /** Empty without a {@link ReplicaRuntime}, and for a group of a {@link ReplicaNode}. */
+    private final Optional<ReplicaRuntime.Gate> gate;
+
     Replica(
             ConsensusEngine engine,
             ReplicaRuntime.Sessions sessions,
@@ -55,13 +58,18 @@ public final class Replica implements AutoCloseable {
         this.transport = transport;
         this.stateMachine = stateMachine;
         this.parts = parts;
+        this.gate =
+                transport instanceof ReplicaRuntime.Gate found
+                        ? Optional.of(found)
+                        : Optional.empty();
     }
 
     /**
      * Creates a builder for a replica.
      *
      * @param self this replica's ID
-     * @param members all replicas, including this one; the list must be the same on each
+     * @param members all replicas, including this one. The list founds the group, and must be the
+     *     same on each; later, only {@link ConsensusEngine#changeMembership} changes the members
      * @param folder the directory for its log, which nothing else may use; created if it is missing
      * @param stateMachine the state to replicate
      */
@@ -204,11 +212,36 @@ public final class Replica implements AutoCloseable {
             }
             if (System.nanoTime() - start > timeout.toNanos()) {
                 throw new ConsensusException(
-                        new ConsensusError.Timeout(timeout),
-                        new IllegalStateException(engine.explain()));
+                        new ConsensusError.Timeout(timeout), new IllegalStateException(explain()));
             }
             Thread.sleep(POLL_MILLIS);
         }
+    }
+
+    private String explain() {
+        StringBuilder text = new StringBuilder(engine.explain());
+        history().problems().forEach(problem -> text.append("; ").append(problem.message()));
+        return text.toString();
+    }
+
+    /**
+     * The history that this replica belongs to, and what keeps it apart from its peers. For a group
+     * of a {@link ReplicaNode}, ask {@linkplain ReplicaNode#history the node} instead.
+     */
+    public HistoryStatus history() {
+        return gate.map(ReplicaRuntime.Gate::status).orElse(HistoryStatus.NONE);
+    }
+
+    /**
+     * Lets this replica found a new, empty group as soon as a majority of the voters is up,
+     * whatever its {@link FoundingRule}. The permission ends when this replica closes, and does
+     * nothing if it or a peer that it hears has a history.
+     *
+     * <p>Call this on a person's request, never at every start: if the missing voters have data,
+     * the group would begin again without it.
+     */
+    public void found() {
+        gate.ifPresent(ReplicaRuntime.Gate::found);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.api.ReplicaRuntime.Gate;
 import io.quorate.api.ReplicaRuntime.LogRepair;
 import io.quorate.api.ReplicaRuntime.Sessions;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ record ReplicaAssembly(
         ClusterId cluster,
         NodeId self,
         Membership members,
+        FoundingRule founding,
         Path folder,
         StateMachine stateMachine,
         Part<EngineProvider> engine,
@@ -84,30 +86,48 @@ record ReplicaAssembly(
         EngineFactory factory = engineFactory.orElse(EngineProvider::create);
         StorageProvider storages = repair.map(LogRepair::storage).orElse(storage.provider);
         Storage opened = parts.add(factory.openStorage(storages, storageContext()));
-        Transport connected = parts.add(connect(opened.incarnation(), engine.provider.name()));
+        Optional<Gate> gate =
+                runtime.map(
+                        found ->
+                                found.gate(
+                                        storageContext(),
+                                        opened,
+                                        members.members(),
+                                        founding,
+                                        this::connect));
+        Transport connected =
+                parts.add(gate.isPresent() ? gate.get() : connect(opened.incarnation()));
+        EngineContext context =
+                context(connected, gate.map(Gate::initialMembers).orElse(members), opened);
         Sessions sessions =
                 parts.add(
-                        runtime.map(
-                                        found ->
-                                                found.sessions(
-                                                        context(connected, opened, stateMachine),
-                                                        limits.submit))
+                        runtime.map(found -> found.sessions(context, limits.submit))
                                 .orElseGet(() -> new NoSessions(stateMachine)));
         ConsensusEngine created =
                 parts.add(
                         factory.create(
                                 engine.provider,
-                                context(connected, opened, sessions.stateMachine())));
+                                context.withStateMachine(sessions.stateMachine())));
         listeners.forEach(created::addListener);
         created.start();
         sessions.start(created);
+        gate.ifPresent(found -> found.guard(created, why -> stop(why, sessions, created)));
         connected.start();
         repair.ifPresent(found -> parts.add(found.scrub(created, connected, sessions)));
         return new Replica(created, sessions, connected, stateMachine, parts);
     }
 
+    private static void stop(ConsensusError why, Sessions sessions, ConsensusEngine engine) {
+        sessions.fail(why);
+        engine.stopFor(why);
+    }
+
     private StorageContext storageContext() {
         return new StorageContext(cluster, self, engine.provider.name(), folder, storage.settings);
+    }
+
+    private Transport connect(UUID incarnation) {
+        return connect(incarnation, engine.provider.name());
     }
 
     private Transport connect(UUID incarnation, String firstEngine) {
@@ -126,16 +146,16 @@ record ReplicaAssembly(
                         transport.settings));
     }
 
-    private EngineContext context(Transport connected, Storage opened, StateMachine state) {
+    private EngineContext context(Transport connected, Membership initial, Storage opened) {
         return new EngineContext(
                 cluster,
                 0,
                 0,
                 self,
-                members,
+                initial,
                 connected,
                 opened,
-                state,
+                stateMachine,
                 limits.engine,
                 engine.settings,
                 UUID.randomUUID().getLeastSignificantBits());

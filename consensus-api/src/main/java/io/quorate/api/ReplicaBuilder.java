@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ public final class ReplicaBuilder {
     private final StateMachine stateMachine;
     private final List<EngineListener> listeners = new ArrayList<>();
     private ClusterId cluster = new ClusterId("quorate");
+    private FoundingRule founding = FoundingRule.MAJORITY;
     private ProviderChoice engine = new ProviderChoice(null, Map.of());
     private ProviderChoice transport = new ProviderChoice(null, Map.of());
     private ProviderChoice storage = new ProviderChoice(DURABLE, Map.of());
@@ -44,6 +46,15 @@ public final class ReplicaBuilder {
      */
     public ReplicaBuilder cluster(String name) {
         cluster = new ClusterId(name);
+        return this;
+    }
+
+    /**
+     * Sets when replicas without data begin a new group: by default with a {@link
+     * FoundingRule#MAJORITY}. Prefer {@link FoundingRule#ALL}.
+     */
+    public ReplicaBuilder founding(FoundingRule rule) {
+        founding = Objects.requireNonNull(rule, "rule");
         return this;
     }
 
@@ -140,6 +151,7 @@ public final class ReplicaBuilder {
                         cluster,
                         self,
                         members,
+                        founding,
                         folder,
                         stateMachine,
                         engines,

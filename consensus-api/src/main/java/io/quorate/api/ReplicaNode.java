@@ -310,6 +310,14 @@ public final class ReplicaNode implements AutoCloseable {
         return node.status();
     }
 
+    /**
+     * The history that this node shares with its peers, for all its groups. It has none until it
+     * has met a peer.
+     */
+    public HistoryStatus history() {
+        return node.history();
+    }
+
     /** The status of the links to all peers. */
     public List<PeerLink> links() {
         return node.links();

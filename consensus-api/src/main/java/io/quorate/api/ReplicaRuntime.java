@@ -10,14 +10,28 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the module {@code consensus-runtime} adds to a {@link Replica}: sessions, and the repair of
- * logs. Each of Quorate's engines depends on that module. Applications neither call nor implement
- * this interface, and it may change in any release.
+ * What the module {@code consensus-runtime} adds to a {@link Replica}: its history, sessions, and
+ * the repair of logs. Each of Quorate's engines depends on that module. Applications neither call
+ * nor implement this interface, and it may change in any release.
  */
 public interface ReplicaRuntime {
+
+    /**
+     * Creates the transport of a replica, behind the gate that keeps other histories out.
+     *
+     * @param transports creates the transport, given the value for {@link Handshake#incarnation}
+     */
+    Gate gate(
+            StorageContext context,
+            Storage storage,
+            List<Member> members,
+            FoundingRule rule,
+            Function<UUID, Transport> transports);
 
     /**
      * Creates the {@link Sessions} of a replica whose engine will be created with {@code context}.
@@ -47,8 +61,8 @@ public interface ReplicaRuntime {
      *
      * @param nodes this node, and the peers that it always connects to
      * @param engineSettings this node's settings for each engine, without defaults
-     * @param transports creates the transport, given two values for its handshake: the storage's
-     *     incarnation (the ID that it got when it was created) and an engine name
+     * @param transports creates the transport, given two values for its handshake: {@link
+     *     Handshake#incarnation} and an engine name
      */
     record NodePlan(
             ClusterId cluster,
@@ -63,6 +77,25 @@ public interface ReplicaRuntime {
             NodeLimits nodeLimits,
             boolean balancesLeaders,
             Set<Integer> removedGroups) {}
+
+    /** A transport that delivers only the envelopes of peers with this node's history. */
+    interface Gate extends Transport {
+
+        /** The initial members to give to the engine: the founders, if they are known. */
+        Membership initialMembers();
+
+        /**
+         * Sets the engine whose members the gate follows. Call it before the gate is started.
+         *
+         * @param failed is called if the node must stop: it has lost its data, or its disk fails
+         */
+        void guard(ConsensusEngine engine, Consumer<ConsensusError> failed);
+
+        /** As {@link Replica#found}. */
+        void found();
+
+        HistoryStatus status();
+    }
 
     /** The groups of a node. {@link ReplicaNode} documents the methods. */
     interface Node extends AutoCloseable {
@@ -101,6 +134,8 @@ public interface ReplicaRuntime {
         boolean hasHosted(int group);
 
         NodeStatus status();
+
+        HistoryStatus history();
 
         List<PeerLink> links();
 
@@ -180,8 +215,8 @@ public interface ReplicaRuntime {
          * Repairs the closed storage. Blocks until peers have supplied the missing data.
          *
          * @param applied the last applied position of the state machine
-         * @param transports creates a transport from the storage's incarnation (the ID that it got
-         *     when it was created) and the name of the engine that the group began with
+         * @param transports creates a transport from the value for {@link Handshake#incarnation}
+         *     and the name of the engine that the group began with
          */
         void repair(
                 ConsensusError.Corrupt damage,

@@ -53,5 +53,8 @@ public final class ReservedGroups {
     /** The heartbeats between {@link ReplicaNode}s, and their requests to join a group. */
     public static final int HOSTED_NODES = REPAIR + 5;
 
+    /** The handshake in which nodes compare their histories, before any other envelope counts. */
+    public static final int HISTORY = REPAIR + 6;
+
     private ReservedGroups() {}
 }

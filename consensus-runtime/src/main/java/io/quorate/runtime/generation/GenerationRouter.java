@@ -10,6 +10,7 @@ import io.quorate.api.Transport;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -70,10 +71,15 @@ final class GenerationRouter implements EnvelopeListener {
 
     @Override
     public void onEnvelope(Channel channel, Envelope envelope) {
+        onEnvelope(channel, envelope, null);
+    }
+
+    @Override
+    public void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
         int generation = envelope.generation();
         Route route = listeners.get(generation);
         if (route != null) {
-            route.deliver(channel, envelope);
+            route.deliver(channel, envelope, presented);
         } else if (generation == CONTROL) {
             control.accept(envelope);
         } else if (generation > newestSeen) {
@@ -144,11 +150,11 @@ final class GenerationRouter implements EnvelopeListener {
             this.listener = listener;
         }
 
-        void deliver(Channel channel, Envelope envelope) {
+        void deliver(Channel channel, Envelope envelope, @Nullable UUID presented) {
             long stamp = lock.tryReadLock();
             if (stamp != 0) {
                 try {
-                    listener.onEnvelope(channel, envelope);
+                    listener.onEnvelope(channel, envelope, presented);
                 } finally {
                     lock.unlockRead(stamp);
                 }

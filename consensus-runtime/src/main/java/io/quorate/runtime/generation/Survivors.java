@@ -12,6 +12,7 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
+import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.Incarnations;
 import io.quorate.runtime.storage.DamagedStorageView;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The storages of stopped nodes of a group that has lost its quorum. Together they yield the newest
@@ -86,9 +88,11 @@ public final class Survivors {
         found.forEach(
                 (node, own) -> {
                     if (!storages.containsKey(node) && !isDisowned(node, own, storages.values())) {
-                        throw conflict(node, own, found);
+                        throw conflict(
+                                node, nodesOf(found, witness -> isDisowned(node, own, witness)));
                     }
                 });
+        storages.forEach(this::requireOneHistory);
         for (StoredGroup stored : storages.values()) {
             GenerationChain.read(new GenerationStorage(stored.storage(), group))
                     .map(GenerationChain::all)
@@ -97,13 +101,23 @@ public final class Survivors {
         }
     }
 
-    private static RuntimeException conflict(
-            NodeId node, StoredGroup own, Map<NodeId, StoredGroup> found) {
+    private void requireOneHistory(NodeId node, StoredGroup own) {
         List<NodeId> others =
-                found.entrySet().stream()
-                        .filter(witness -> isDisowned(node, own, witness.getValue()))
-                        .map(Map.Entry::getKey)
-                        .toList();
+                nodesOf(storages, other -> HistoryStore.areApart(own.storage(), other.storage()));
+        if (!others.isEmpty()) {
+            throw conflict(node, others);
+        }
+    }
+
+    private static List<NodeId> nodesOf(
+            Map<NodeId, StoredGroup> all, Predicate<StoredGroup> which) {
+        return all.entrySet().stream()
+                .filter(each -> which.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static RuntimeException conflict(NodeId node, List<NodeId> others) {
         return new ConsensusError.Invalid(
                         "node "
                                 + node

@@ -55,9 +55,7 @@ public final class SwitchableEngine implements ConsensusEngine {
     private final GenerationCatchUp catchUp;
     private final ChangeRequests changes;
     private final EventRelay events = new EventRelay();
-
     private final CounterSums counters = new CounterSums();
-
     private final StartGate gate;
     private final Queue<Runnable> memberChangeAborts = new ConcurrentLinkedQueue<>();
 
@@ -342,6 +340,11 @@ public final class SwitchableEngine implements ConsensusEngine {
     @Override
     public void addListener(EngineListener listener) {
         events.add(listener);
+    }
+
+    @Override
+    public void stopFor(ConsensusError error) {
+        onLoop(() -> fail(error));
     }
 
     @Override

@@ -16,10 +16,12 @@ import io.quorate.runtime.host.HostMessages.IntroductionAck;
 import io.quorate.runtime.host.KnownBoots.Boot;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,7 +42,10 @@ import org.slf4j.LoggerFactory;
  * replacement} of a lost one: it confirms the boots of earlier incarnations as if they were its
  * own.
  *
- * <p>Used on the loop lane, except for {@link #begin}.
+ * <p>A node believes only a peer whose own boot it has recorded. So two clusters that were copied
+ * from one, and have restarted since, refuse each other without stopping.
+ *
+ * <p>Used on the loop lane, except for {@link #begin} and {@link #isRecordedBoot}.
  */
 final class BootHandshake implements PeerGate {
 
@@ -70,6 +75,9 @@ final class BootHandshake implements PeerGate {
 
     private KnownBoots boots = new KnownBoots();
     private Boot self = new Boot(NO_BOOT, 0, NO_BOOT, 0);
+
+    /** The {@linkplain BootTokens token} of each peer's boot in {@link #boots}. */
+    private final Map<NodeId, UUID> tokens = new ConcurrentHashMap<>();
 
     /** The peers that have acknowledged this boot. */
     private final Set<NodeId> knownTo = new HashSet<>();
@@ -128,7 +136,7 @@ final class BootHandshake implements PeerGate {
      * @throws IllegalArgumentException if the message is malformed or of another kind
      */
     @Override
-    public Runnable read(NodeId from, int kind, Bytes payload) {
+    public Runnable read(NodeId from, int kind, Bytes payload, @Nullable UUID presented) {
         switch (kind) {
             case HostMessages.INTRODUCTION -> {
                 Introduction introduction = HostMessages.readIntroduction(payload);
@@ -136,7 +144,7 @@ final class BootHandshake implements PeerGate {
             }
             case HostMessages.INTRODUCTION_ACK -> {
                 IntroductionAck ack = HostMessages.readAck(payload);
-                return () -> onAck(from, ack);
+                return () -> onAck(from, ack, presented);
             }
             case HostMessages.DATA_LOST -> {
                 Introduction introduction = HostMessages.readIntroduction(payload);
@@ -159,6 +167,7 @@ final class BootHandshake implements PeerGate {
     public void begin(long lsn) {
         Storage storage = context.storage();
         boots = storage.note(context.group()).map(KnownBoots::decode).orElseGet(KnownBoots::new);
+        boots.peers().forEach((peer, boot) -> tokens.put(peer, BootTokens.of(boot.opening())));
         boots.recordBoot(storage.opening());
         self = new Boot(storage.incarnation(), boots.bootCount(), storage.opening(), lsn);
         NodeId detectedBy = boots.dataLossDetectedBy();
@@ -261,7 +270,7 @@ final class BootHandshake implements PeerGate {
     /**
      * Compares the boot that a peer remembers with this node's storage, and stops if data was lost.
      */
-    private void onAck(NodeId from, IntroductionAck ack) {
+    private void onAck(NodeId from, IntroductionAck ack, @Nullable UUID presented) {
         if (!ack.introduced().equals(self.opening())) {
             return;
         }
@@ -284,8 +293,12 @@ final class BootHandshake implements PeerGate {
                 !known.incarnation().equals(self.incarnation()) && boots.hasReplaced(known);
         if (same || replaced) {
             introduce(from, known.opening());
-            return;
+        } else if (isRecordedBoot(from, presented)) {
+            stopAsLost(from, known);
         }
+    }
+
+    private void stopAsLost(NodeId from, Boot known) {
         send(
                 from,
                 HostMessages.DATA_LOST,
@@ -324,6 +337,20 @@ final class BootHandshake implements PeerGate {
     // ---- the peers ----
 
     /**
+     * Whether an envelope comes from the boot that this node has recorded for a peer, as far as it
+     * can tell. Other envelopes may be those of a copy of the peer, and count only for this
+     * handshake.
+     *
+     * @param presented see {@link io.quorate.api.EnvelopeListener}; null if unknown
+     */
+    @Override
+    public boolean isRecordedBoot(NodeId peer, @Nullable UUID presented) {
+        return presented == null
+                || !BootTokens.isToken(presented)
+                || presented.equals(tokens.getOrDefault(peer, presented));
+    }
+
+    /**
      * Stores and acknowledges the boot that a peer announces. If this node remembers a different
      * boot of that peer, it first asks the peer to confirm that the earlier boot was its own.
      */
@@ -338,6 +365,7 @@ final class BootHandshake implements PeerGate {
             }
         } else if (known == null || known.opening().equals(introduction.continued())) {
             boots.remember(from, current);
+            tokens.put(from, BootTokens.of(current.opening()));
             awaitingSave.add(from);
             save();
         } else {
@@ -345,6 +373,10 @@ final class BootHandshake implements PeerGate {
                     from,
                     HostMessages.INTRODUCTION_ACK,
                     HostMessages.ack(new IntroductionAck(current.opening(), known)));
+            // The peer believes the answer only once it has recorded this boot. If the two dispute
+            // each other, an introduction at once would bounce between them.
+            toIntroduceTo.add(from);
+            return;
         }
         if (!knownTo.contains(from)) {
             introduce(from, NO_BOOT);

@@ -19,8 +19,10 @@ import io.quorate.runtime.Invariant;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.Counters.Count;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +65,7 @@ final class CoreLoop<M> implements Loop<M> {
     private final StatusBoard board;
     private final FastForward<M> fastForward;
     private final Sleep sleep;
+    private final HostMessageRouter hostMessages;
 
     /**
      * How many ticks the loop may always postpone, even if the core allows fewer. On a node with
@@ -138,6 +141,7 @@ final class CoreLoop<M> implements Loop<M> {
                                 outbox,
                                 requests,
                                 snapshots));
+        this.hostMessages = new HostMessageRouter(handshake, snapshots, sleep);
     }
 
     // ---- lifecycle ----
@@ -222,6 +226,12 @@ final class CoreLoop<M> implements Loop<M> {
         put(snapshots.take(outcome));
     }
 
+    /** Whether an envelope counts; see {@link BootHandshake#isRecordedBoot}. */
+    boolean accepts(Envelope envelope, @Nullable UUID presented) {
+        return HostMessages.isHandshake(envelope.kind())
+                || handshake.isRecordedBoot(envelope.from(), presented);
+    }
+
     /**
      * Queues a message from a peer's core.
      *
@@ -249,12 +259,14 @@ final class CoreLoop<M> implements Loop<M> {
      *
      * @param taken runs when the message is dequeued, to free its share of the receive limit
      */
-    void received(Envelope envelope, Runnable taken) {
+    void received(Envelope envelope, @Nullable UUID presented, Runnable taken) {
         Work.Notice work =
                 () -> {
                     taken.run();
                     counters.add(Count.MESSAGES_RECEIVED);
-                    handleHostMessage(envelope);
+                    hostMessages.handle(envelope, presented);
+                    outbox.introduced();
+                    campaignIfRequested();
                 };
         put(work);
     }
@@ -272,8 +284,8 @@ final class CoreLoop<M> implements Loop<M> {
         }
     }
 
-    /** Reports that the log has failed permanently. */
-    void logFailed(ConsensusError error) {
+    /** Stops the replica permanently, as after a failure of its log. */
+    void fail(ConsensusError error) {
         onLoop(() -> stopFor(error.asException()));
     }
 
@@ -369,31 +381,6 @@ final class CoreLoop<M> implements Loop<M> {
 
     private void advancePipeline() {
         pipeline.advance(board.core().leading() || !requests.isEmpty());
-    }
-
-    private void handleHostMessage(Envelope envelope) {
-        NodeId from = envelope.from();
-        Runnable handler;
-        try {
-            handler = handlerOf(from, envelope.kind(), envelope.payload());
-        } catch (IllegalArgumentException e) {
-            LOG.warn("node {} sent an invalid message: {}", from, e.getMessage());
-            return;
-        }
-        handler.run();
-        outbox.introduced();
-        campaignIfRequested();
-    }
-
-    private Runnable handlerOf(NodeId from, int kind, Bytes payload) {
-        if (kind >= HostMessages.SLEEP) {
-            return sleep.read(from, kind, payload);
-        }
-        if (kind >= HostMessages.INTRODUCTION) {
-            return handshake.read(from, kind, payload);
-        }
-        sleep.onMessage();
-        return snapshots.read(from, kind, payload);
     }
 
     /** Delivers the ticks that are due to the core, and expires timeouts. */

@@ -100,6 +100,11 @@ final class HostMessages {
 
     private HostMessages() {}
 
+    /** Whether messages of this kind belong to the {@link BootHandshake}. */
+    static boolean isHandshake(int kind) {
+        return kind >= INTRODUCTION && kind <= DATA_LOST;
+    }
+
     static Bytes offer(Offer offer) {
         SnapshotInfo snapshot = offer.snapshot();
         ByteBuffer out =

@@ -1,8 +1,15 @@
 package io.quorate.runtime.host;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.Storage;
 import io.quorate.runtime.host.KnownBoots.Boot;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Reads and writes a storage's {@link KnownBoots} while no engine runs on it. An incarnation is one
@@ -10,7 +17,53 @@ import io.quorate.runtime.host.KnownBoots.Boot;
  */
 public final class Incarnations {
 
+    /**
+     * What a storage's boot handshake has recorded. Internal.
+     *
+     * @param peers the incarnation of each peer
+     * @param isEstablished whether the node was allowed to send protocol messages
+     * @param isReplacement whether the storage replaces a lost one
+     */
+    public record Known(Map<NodeId, UUID> peers, boolean isEstablished, boolean isReplacement) {}
+
     private Incarnations() {}
+
+    /** Reads a metadata record. That of an engine with a host of its own has nothing. Internal. */
+    public static Known known(Optional<Bytes> note) {
+        try {
+            return note.map(KnownBoots::decode).orElseGet(KnownBoots::new).summary();
+        } catch (ConsensusException otherFormat) {
+            return new KnownBoots().summary();
+        }
+    }
+
+    /** Whether an envelope is a message of the boot handshake. Internal. */
+    public static boolean isHandshake(Envelope envelope) {
+        return (envelope.group() == 0 || envelope.group() == ReservedGroups.HOSTED_BOOTS)
+                && envelope.generation() != Integer.MAX_VALUE
+                && HostMessages.isHandshake(envelope.kind());
+    }
+
+    /** Whether an envelope announces the boot of a storage that replaces a lost one. Internal. */
+    public static boolean introducesReplacement(Envelope envelope) {
+        return introduced(envelope).filter(Boot::isReplacement).isPresent();
+    }
+
+    /** Whether an envelope announces the boot of a storage without records. Internal. */
+    public static boolean introducesEmptyLog(Envelope envelope) {
+        return envelope.generation() == 0
+                && introduced(envelope).filter(boot -> boot.lsn() == 0).isPresent();
+    }
+
+    private static Optional<Boot> introduced(Envelope envelope) {
+        try {
+            return isHandshake(envelope) && envelope.kind() == HostMessages.INTRODUCTION
+                    ? Optional.of(HostMessages.readIntroduction(envelope.payload()).boot())
+                    : Optional.empty();
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
 
     /**
      * Marks a new storage as the replacement of all earlier storages of its node, from {@code

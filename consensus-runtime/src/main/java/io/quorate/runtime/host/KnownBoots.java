@@ -6,6 +6,7 @@ import io.quorate.api.NodeId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,6 +50,10 @@ final class KnownBoots {
 
         Boot withLsn(long newLsn) {
             return newLsn > lsn ? new Boot(incarnation, number, opening, newLsn) : this;
+        }
+
+        boolean isReplacement() {
+            return number >> COUNT_BITS > 0;
         }
 
         void writeTo(ByteBuffer out) {
@@ -161,6 +166,17 @@ final class KnownBoots {
 
     void remember(NodeId peer, Boot boot) {
         peers.put(peer, boot);
+    }
+
+    /** The latest boot of each peer. */
+    Map<NodeId, Boot> peers() {
+        return Collections.unmodifiableMap(peers);
+    }
+
+    Incarnations.Known summary() {
+        Map<NodeId, UUID> incarnations = new TreeMap<>();
+        peers.forEach((peer, boot) -> incarnations.put(peer, boot.incarnation()));
+        return new Incarnations.Known(incarnations, established, bootCount >> COUNT_BITS > 0);
     }
 
     Bytes encode() {

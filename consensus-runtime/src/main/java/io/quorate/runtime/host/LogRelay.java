@@ -21,7 +21,7 @@ final class LogRelay implements LogListener {
         loop = created;
         ConsensusError before = failure;
         if (before != null) {
-            created.logFailed(before);
+            created.fail(before);
         }
     }
 
@@ -40,7 +40,7 @@ final class LogRelay implements LogListener {
         failure = error;
         CoreLoop<?> target = loop;
         if (target != null) {
-            target.logFailed(error);
+            target.fail(error);
         }
     }
 }

@@ -7,7 +7,9 @@ import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import java.util.Collection;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,9 +66,18 @@ public final class NodeHandshake {
      * context} names.
      */
     public void receive(Envelope envelope) {
+        receive(envelope, null);
+    }
+
+    /**
+     * Like {@link #receive(Envelope)}, given what the sender presented in its handshake; null if
+     * that is unknown.
+     */
+    public void receive(Envelope envelope, @Nullable UUID presented) {
         Runnable handler;
         try {
-            handler = handshake.read(envelope.from(), envelope.kind(), envelope.payload());
+            handler =
+                    handshake.read(envelope.from(), envelope.kind(), envelope.payload(), presented);
         } catch (IllegalArgumentException e) {
             LOG.warn("node {} sent an invalid message: {}", envelope.from(), e.getMessage());
             return;
@@ -86,5 +97,10 @@ public final class NodeHandshake {
     /** Whether a peer has acknowledged this boot, so that the groups may send to it. */
     public boolean isKnownTo(NodeId peer) {
         return handshake.isKnownTo(peer);
+    }
+
+    /** Whether an envelope comes from the peer's recorded boot. May be called on any thread. */
+    public boolean isRecordedBoot(NodeId peer, @Nullable UUID presented) {
+        return handshake.isRecordedBoot(peer, presented);
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,11 @@ interface PeerGate {
         return Long.MAX_VALUE;
     }
 
-    default Runnable read(NodeId from, int kind, Bytes payload) {
+    default boolean isRecordedBoot(NodeId peer, @Nullable UUID presented) {
+        return true;
+    }
+
+    default Runnable read(NodeId from, int kind, Bytes payload, @Nullable UUID presented) {
         throw new IllegalArgumentException("kind " + kind);
     }
 

@@ -12,7 +12,6 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.EngineListener;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Envelope;
-import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
@@ -24,9 +23,11 @@ import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.Counters.Count;
 import io.quorate.runtime.support.IdleStatus;
+import io.quorate.runtime.support.PromptListener;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -143,7 +144,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
             failAtStart(new ConsensusError.InvariantBroken(e.toString()));
             throw e;
         }
-        context.transport().listen(context.group(), EnvelopeListener.prompt(this::onEnvelope));
+        context.transport().listen(context.group(), (PromptListener) this::onEnvelope);
     }
 
     private void recover() {
@@ -368,6 +369,14 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     }
 
     @Override
+    public void stopFor(ConsensusError error) {
+        CoreLoop<M> running = loop;
+        if (running != null) {
+            running.fail(error);
+        }
+    }
+
+    @Override
     public synchronized void close() {
         if (closed) {
             return;
@@ -391,7 +400,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
 
     // ---- messages and events ----
 
-    private void onEnvelope(Channel channel, Envelope envelope) {
+    private void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
         CoreLoop<M> running = loop;
         if (running == null
                 || envelope.generation() != context.generation()
@@ -399,7 +408,8 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
                 || envelope.from().equals(context.self())) {
             return;
         }
-        if (!envelope.cluster().equals(context.cluster())) {
+        if (!envelope.cluster().equals(context.cluster())
+                || !running.accepts(envelope, presented)) {
             counters.add(Count.MESSAGES_DROPPED);
             return;
         }
@@ -418,7 +428,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
                     }
                 };
         if (envelope.kind() != HostMessages.MESSAGE) {
-            running.received(envelope, taken);
+            running.received(envelope, presented, taken);
             return;
         }
         M message;

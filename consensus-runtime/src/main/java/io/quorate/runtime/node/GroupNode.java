@@ -3,6 +3,7 @@ package io.quorate.runtime.node;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.HistoryStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
@@ -13,6 +14,9 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.storage.SharedStorage;
@@ -43,6 +47,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     private static final Logger LOG = LoggerFactory.getLogger(GroupNode.class);
 
     private final SharedParts node;
+    private final HistoryGate gate;
     private final GroupSettings settings;
     private final NodeLoop loop;
     private final SharedRepair repair;
@@ -63,7 +68,8 @@ public final class GroupNode implements ReplicaRuntime.Node {
             ReplicaRuntime.NodePlan plan,
             NodeEnvironment environment,
             SharedStorage storage,
-            Transport transport) {
+            HistoryGate transport) {
+        this.gate = transport;
         Lanes control = environment.lanes().ownLanes("heartbeats");
         this.node =
                 new SharedParts(
@@ -84,23 +90,37 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         () -> plan.balancesLeaders() && !settings.hasPriority(),
                         this::fail);
         this.repair = new SharedRepair(node, open::get, this::fail);
+        gate.onFailure(this::fail);
     }
 
     /**
      * Starts a node, and its transport. From a successful start on, the node closes the storage,
      * the transport and the environment's lanes.
+     *
+     * @param transport presents the {@linkplain BootTokens token} of the storage's boot
      */
     public static GroupNode start(
             ReplicaRuntime.NodePlan plan,
             NodeEnvironment environment,
             SharedStorage storage,
             Transport transport) {
-        GroupNode started = new GroupNode(plan, environment, storage, transport);
+        HistoryGate gate =
+                environment.gate(
+                        plan, HistoryStore.ofNode(plan.self().id(), storage.storage()), transport);
         try {
-            new TreeSet<>(plan.removedGroups()).forEach(started::remove);
+            return start(new GroupNode(plan, environment, storage, gate));
+        } catch (RuntimeException | Error e) {
+            gate.close();
+            throw e;
+        }
+    }
+
+    private static GroupNode start(GroupNode started) {
+        try {
+            new TreeSet<>(started.node.plan().removedGroups()).forEach(started::remove);
             started.loop.start();
             started.repair.start();
-            transport.start();
+            started.gate.start();
             return started;
         } catch (RuntimeException | Error e) {
             started.node.control().close();
@@ -379,6 +399,11 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     private static <T> int count(List<T> all, Predicate<T> which) {
         return (int) all.stream().filter(which).count();
+    }
+
+    @Override
+    public HistoryStatus history() {
+        return gate.status();
     }
 
     @Override

@@ -1,7 +1,12 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.EngineProvider;
+import io.quorate.api.FoundingRule;
 import io.quorate.api.LogFormat;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Transport;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.LaneSource;
 import java.util.List;
 import java.util.Optional;
@@ -27,5 +32,14 @@ public record NodeEnvironment(
                 .filter(provider -> provider.name().equals(engine))
                 .findFirst()
                 .flatMap(EngineProvider::logFormat);
+    }
+
+    /** Puts the gate that keeps other histories out before a node's transport. Internal. */
+    public HistoryGate gate(ReplicaRuntime.NodePlan plan, HistoryStore store, Transport transport) {
+        return HistoryGate.open(
+                new HistoryGate.Setup(plan.cluster(), plan.nodes(), FoundingRule.MAJORITY),
+                store,
+                transport,
+                lanes.ownLanes("history"));
     }
 }

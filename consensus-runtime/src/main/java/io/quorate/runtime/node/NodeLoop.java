@@ -10,6 +10,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.ReservedGroups;
 import io.quorate.runtime.host.NodeHandshake;
+import io.quorate.runtime.support.PromptListener;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -91,29 +92,40 @@ final class NodeLoop {
         handshake.begin(node.storage().batches());
         listen(
                 ReservedGroups.HOSTED_BOOTS,
-                (channel, envelope) -> onLoop(() -> handshake.receive(envelope)));
-        listen(ReservedGroups.HOSTED_NODES, (channel, envelope) -> onLoop(() -> receive(envelope)));
-        listen(ReservedGroups.HOSTED_ENGINES, this::route);
-        listen(ReservedGroups.HOSTED_SUBMIT, this::route);
+                (channel, envelope, presented) ->
+                        onLoop(() -> handshake.receive(envelope, presented)));
+        listenToRecorded(
+                ReservedGroups.HOSTED_NODES,
+                (channel, envelope) -> onLoop(() -> receive(envelope)));
+        listenToRecorded(ReservedGroups.HOSTED_ENGINES, this::route);
+        listenToRecorded(ReservedGroups.HOSTED_SUBMIT, this::route);
         onLoop(this::tick);
     }
 
-    private void listen(int reserved, EnvelopeListener listener) {
-        node.transport()
-                .listen(
-                        reserved,
-                        EnvelopeListener.prompt(
-                                (channel, envelope) -> {
-                                    if (envelope.cluster().equals(node.plan().cluster())
-                                            && envelope.to().equals(node.self())
-                                            && !envelope.from().equals(node.self())) {
-                                        PeerNode peer = node.peers().get(envelope.from());
-                                        if (peer != null) {
-                                            peer.onContact();
-                                        }
-                                        listener.onEnvelope(channel, envelope);
-                                    }
-                                }));
+    private void listenToRecorded(int reserved, EnvelopeListener listener) {
+        listen(
+                reserved,
+                (channel, envelope, presented) -> {
+                    if (handshake.isRecordedBoot(envelope.from(), presented)) {
+                        listener.onEnvelope(channel, envelope);
+                    }
+                });
+    }
+
+    private void listen(int reserved, PromptListener listener) {
+        PromptListener checked =
+                (channel, envelope, presented) -> {
+                    if (envelope.cluster().equals(node.plan().cluster())
+                            && envelope.to().equals(node.self())
+                            && !envelope.from().equals(node.self())) {
+                        PeerNode peer = node.peers().get(envelope.from());
+                        if (peer != null) {
+                            peer.onContact();
+                        }
+                        listener.onEnvelope(channel, envelope, presented);
+                    }
+                };
+        node.transport().listen(reserved, checked);
     }
 
     private void onLoop(Runnable task) {

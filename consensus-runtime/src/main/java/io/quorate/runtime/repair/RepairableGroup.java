@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.FoundingRule;
 import io.quorate.api.LogFormat;
 import io.quorate.api.Member;
 import io.quorate.api.Settings;
@@ -14,6 +15,8 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.RepairableStorage;
@@ -169,16 +172,25 @@ public final class RepairableGroup {
             Connector connector,
             Consumer<String> progress) {
         try (DamagedStorage storage = DamagedStorage.open(context, this::formats);
-                Transport transport =
-                        connector.connect(
-                                storage.incarnation(),
-                                StoredEngines.read(storage.owner(), storage::note, group).first());
+                Transport transport = connect(storage, configured, connector);
                 Repair repair = new Repair(storage, link(transport), progress)) {
             transport.start();
             return await(repair.start(damage, applied, configured), context);
         } catch (IOException e) {
             throw failed(context, e);
         }
+    }
+
+    private Transport connect(
+            DamagedStorage storage, List<Member> configured, Connector connector) {
+        StoredEngines stored = StoredEngines.read(storage.owner(), storage::note, group);
+        HistoryStore store =
+                HistoryStore.ofDamagedGroup(
+                        context.node(), storage, UUID.randomUUID(), stored.byLog().keySet());
+        return HistoryGate.withThread(
+                new HistoryGate.Setup(context.cluster(), configured, FoundingRule.MANUAL),
+                store,
+                boot -> connector.connect(boot, stored.first()));
     }
 
     /** Waits for the outcome of {@link Repair#start}, and throws as {@link #repair} does. */

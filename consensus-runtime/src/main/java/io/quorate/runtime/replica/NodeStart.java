@@ -6,6 +6,8 @@ import io.quorate.api.Providers;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
+import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.LaneSource;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.node.NodeEnvironment;
@@ -20,6 +22,7 @@ import io.quorate.runtime.storage.WalStorageProvider;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +91,9 @@ final class NodeStart {
         RepairableStorage files = RepairableStorage.open(context, formats, this::logRepaired);
         @Nullable Transport transport = null;
         try {
-            transport = plan.transports().apply(files.storage().incarnation(), SharedStorage.OWNER);
+            transport =
+                    plan.transports()
+                            .apply(BootTokens.of(files.storage().opening()), SharedStorage.OWNER);
             return GroupNode.start(plan, environment, new SharedStorage(files), transport);
         } catch (RuntimeException | Error e) {
             if (transport != null) {
@@ -103,7 +108,9 @@ final class NodeStart {
         LOG.warn("node {} has found: {}", context.node(), damage.message());
         try (DamagedStorage storage = DamagedStorage.open(context, formats);
                 Transport transport =
-                        plan.transports().apply(storage.incarnation(), SharedStorage.OWNER);
+                        connect(
+                                HistoryStore.ofDamagedNode(
+                                        context.node(), storage, UUID.randomUUID()));
                 Repair repair = SharedRepair.ofLog(storage, plan, environment, transport)) {
             transport.start();
             RepairableGroup.await(repair.start(damage, OptionalLong.of(0), plan.nodes()), context)
@@ -125,6 +132,11 @@ final class NodeStart {
                     ? new ConsensusException(damage, e)
                     : e;
         }
+    }
+
+    private Transport connect(HistoryStore store) {
+        return environment.gate(
+                plan, store, plan.transports().apply(store.boot(), SharedStorage.OWNER));
     }
 
     private void logRepaired(String what) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Encodes and decodes the fields of metadata records, of messages, and of the commands that end a
@@ -83,6 +84,15 @@ public final class Fields {
             throw new IllegalArgumentException("a part of " + size + " bytes");
         }
         return Bytes.wrap(in.readNBytes(size));
+    }
+
+    public static void uuid(DataOutputStream out, UUID id) throws IOException {
+        out.writeLong(id.getMostSignificantBits());
+        out.writeLong(id.getLeastSignificantBits());
+    }
+
+    public static UUID uuid(DataInputStream in) throws IOException {
+        return new UUID(in.readLong(), in.readLong());
     }
 
     public static void members(DataOutputStream out, List<Member> members) throws IOException {

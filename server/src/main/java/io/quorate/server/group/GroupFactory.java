@@ -4,12 +4,10 @@ import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
-import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
-import io.quorate.api.Transport;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.state.KvStateMachine;
@@ -17,6 +15,7 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
@@ -78,26 +77,29 @@ final class GroupFactory {
     @Bean(preDestroy = "close")
     SwitchableEngine engine(
             NodeConfig config,
-            Transport transport,
+            HistoryGate transport,
             StoredGroup stored,
             Engines engines,
             StateMachine machine) {
         String first = stored.firstEngine();
-        return SwitchableEngine.create(
-                new EngineContext(
-                        config.cluster(),
-                        ReservedGroups.SERVER_STATE,
-                        0,
-                        config.self(),
-                        Membership.initial(config.members()),
-                        transport,
-                        stored.storage(),
-                        machine,
-                        config.engineLimits(),
-                        Settings.of(engines.needed(first), config.engineSettings(first)),
-                        Objects.hash(stored.storage().incarnation(), System.nanoTime())),
-                first,
-                engines);
+        SwitchableEngine engine =
+                SwitchableEngine.create(
+                        new EngineContext(
+                                config.cluster(),
+                                ReservedGroups.SERVER_STATE,
+                                0,
+                                config.self(),
+                                transport.initialMembers(),
+                                transport,
+                                stored.storage(),
+                                machine,
+                                config.engineLimits(),
+                                Settings.of(engines.needed(first), config.engineSettings(first)),
+                                Objects.hash(stored.storage().incarnation(), System.nanoTime())),
+                        first,
+                        engines);
+        transport.guard(engine, engine::stopFor);
+        return engine;
     }
 
     @Singleton

@@ -2,10 +2,13 @@ package io.quorate.server.node;
 
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
+import io.quorate.api.FoundingRule;
 import io.quorate.api.Transport;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.history.HistoryStore;
 import io.quorate.server.access.Gate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
@@ -46,8 +49,16 @@ final class NodeFactory {
     @Singleton
     @Replicated
     @Bean(preDestroy = "close")
-    Transport transport(NodeRepair.Parts parts, StoredGroup stored) {
-        return parts.connect(stored.storage().incarnation(), stored.firstEngine());
+    HistoryGate transport(NodeConfig config, NodeRepair.Parts parts, StoredGroup stored) {
+        HistoryStore store =
+                HistoryStore.ofGroup(
+                        config.self(), stored.storage(), stored.enginesByLog().keySet(), true);
+        // The status has the problems, and its concerns are logged.
+        HistoryGate.Setup setup =
+                new HistoryGate.Setup(
+                        config.cluster(), config.members(), FoundingRule.MAJORITY, problem -> {});
+        return HistoryGate.withThread(
+                setup, store, boot -> parts.connect(boot, stored.firstEngine()));
     }
 
     @Singleton

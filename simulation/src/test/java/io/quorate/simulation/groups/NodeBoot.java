@@ -10,6 +10,8 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.SubmitLimits;
+import io.quorate.api.Transport;
+import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.node.NodeEnvironment;
 import io.quorate.runtime.node.SharedRepair;
@@ -142,7 +144,13 @@ final class NodeBoot {
     CompletionStage<Optional<String>> repair(ConsensusError.Corrupt damage) {
         try {
             DamagedStorage storage = DamagedStorage.open(host.folder(), context, formats);
-            return SharedRepair.ofLog(storage, plan, environment, transport)
+            Transport gate =
+                    environment.gate(
+                            plan,
+                            HistoryStore.ofDamagedNode(host.id(), storage, host.opening()),
+                            transport);
+            gate.start();
+            return SharedRepair.ofLog(storage, plan, environment, gate)
                     .start(damage, OptionalLong.of(0), host.nodes());
         } catch (IOException e) {
             throw new ConsensusError.StorageFailed(e.toString()).asException();

@@ -8,6 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.runtime.support.PromptListener;
 import io.quorate.testkit.sim.SimHost;
 import java.util.HashMap;
 import java.util.List;
@@ -37,17 +38,16 @@ final class NodeTransport implements Transport {
     @Override
     public void listen(int number, EnvelopeListener listener) {
         listening.add(number);
-        host.transport()
-                .listen(
-                        number,
-                        (channel, envelope) -> {
-                            if (number == ReservedGroups.HOSTED_ENGINES) {
-                                receivedMillis.put(
-                                        (int) envelope.payload().asByteBuffer().getChar(),
-                                        host.worldMillis());
-                            }
-                            listener.onEnvelope(channel, envelope);
-                        });
+        PromptListener timed =
+                (channel, envelope, presented) -> {
+                    if (number == ReservedGroups.HOSTED_ENGINES) {
+                        receivedMillis.put(
+                                (int) envelope.payload().asByteBuffer().getChar(),
+                                host.worldMillis());
+                    }
+                    listener.onEnvelope(channel, envelope, presented);
+                };
+        host.transport().listen(number, timed);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorate.testkit.sim.Trace.What;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * The simulated links between all nodes. They deliver a copy of each message after a delay, and may
@@ -39,10 +40,11 @@ final class SimNetwork {
         long reachableFrom();
 
         /** Delivers a message, and returns false if the node is down. */
-        boolean receive(Channel channel, Envelope envelope);
+        boolean receive(Channel channel, Envelope envelope, UUID presented);
     }
 
-    private record Packet(Channel channel, Envelope envelope) {
+    /** An envelope on its way, with what its sender would have presented in a handshake. */
+    private record Packet(Channel channel, Envelope envelope, UUID presented) {
         int from() {
             return envelope.from().value() - 1;
         }
@@ -62,9 +64,9 @@ final class SimNetwork {
         this.lastArrival = new long[nodes * nodes];
     }
 
-    void send(Channel channel, Envelope envelope) {
+    void send(Channel channel, Envelope envelope, UUID presented) {
         world.stats.count(Metric.MESSAGES_SENT);
-        Packet packet = new Packet(channel, copy(envelope));
+        Packet packet = new Packet(channel, copy(envelope), presented);
         world.trace.record(What.SEND, packet.from(), packet.to(), packet.envelope.payload().size());
         Swarm swarm = world.swarm;
         if (random.chance(swarm.loss) && !faultsStopped) {
@@ -178,7 +180,7 @@ final class SimNetwork {
             return;
         }
         world.trace.record(What.DELIVER, to, packet.from(), packet.envelope.payload().size());
-        if (receivers[to].receive(packet.channel, packet.envelope)) {
+        if (receivers[to].receive(packet.channel, packet.envelope, packet.presented)) {
             world.stats.count(Metric.MESSAGES_DELIVERED);
         } else {
             drop(packet, "down");

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import io.quorate.testkit.sim.Trace.What;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated machine: its disk, its clock, and the process that currently runs on it, if any. */
@@ -268,7 +269,7 @@ final class SimNode implements SimNetwork.Receiver {
     }
 
     @Override
-    public boolean receive(Channel channel, Envelope envelope) {
-        return process != null && process.receive(channel, envelope);
+    public boolean receive(Channel channel, Envelope envelope, UUID presented) {
+        return process != null && process.receive(channel, envelope, presented);
     }
 }

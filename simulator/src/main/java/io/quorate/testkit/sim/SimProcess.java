@@ -14,6 +14,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Settings;
 import io.quorate.api.Storage;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.host.BootTokens;
 import io.quorate.testkit.sim.Trace.What;
 import java.io.IOException;
 import java.time.Duration;
@@ -99,6 +100,11 @@ final class SimProcess {
 
     MachineState machineState() {
         return machine.state();
+    }
+
+    /** What this process would present in a transport's handshake. */
+    UUID bootToken() {
+        return BootTokens.of(cluster.openingId(node));
     }
 
     /** How often a node has booted, which is how often its peers have connected to it. */
@@ -204,8 +210,8 @@ final class SimProcess {
         }
     }
 
-    boolean receive(Channel channel, Envelope envelope) {
-        return !dead && transport.receive(channel, envelope);
+    boolean receive(Channel channel, Envelope envelope, UUID presented) {
+        return !dead && transport.receive(channel, envelope, presented);
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** The transport of one process, on the simulated network. */
 final class SimTransport implements Transport {
@@ -30,12 +31,12 @@ final class SimTransport implements Transport {
         updatePeers(members);
     }
 
-    boolean receive(Channel channel, Envelope envelope) {
+    boolean receive(Channel channel, Envelope envelope, UUID presented) {
         EnvelopeListener listener = listeners.get(envelope.group());
         if (!running || listener == null) {
             return false;
         }
-        process.run(() -> listener.onEnvelope(channel, envelope));
+        process.run(() -> listener.onEnvelope(channel, envelope, presented));
         return true;
     }
 
@@ -72,7 +73,7 @@ final class SimTransport implements Transport {
         if (!running || !known || !envelope.from().equals(process.id())) {
             return false;
         }
-        network.send(channel, envelope);
+        network.send(channel, envelope, process.bootToken());
         return true;
     }
 

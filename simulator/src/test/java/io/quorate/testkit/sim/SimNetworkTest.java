@@ -9,6 +9,7 @@ import io.quorate.api.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class SimNetworkTest {
@@ -29,7 +30,7 @@ class SimNetworkTest {
         }
 
         @Override
-        public boolean receive(Channel channel, Envelope envelope) {
+        public boolean receive(Channel channel, Envelope envelope, UUID presented) {
             return runs && received.add(envelope.payload());
         }
     }
@@ -96,7 +97,7 @@ class SimNetworkTest {
             }
             SimNetwork links = new SimNetwork(rough, nodes);
             for (int i = 0; i < 100 && nodes.size() > 1; i++) {
-                links.send(Channel.MESSAGES, envelope(1, 2, Bytes.utf8("m" + i)));
+                links.send(Channel.MESSAGES, envelope(1, 2, Bytes.utf8("m" + i)), new UUID(0, 1));
             }
             while (rough.timeline.nextTime() < Long.MAX_VALUE) {
                 rough.timeline.runNext();
@@ -116,7 +117,7 @@ class SimNetworkTest {
     }
 
     private void send(int from, int to, Bytes payload) {
-        network.send(Channel.MESSAGES, envelope(from, to, payload));
+        network.send(Channel.MESSAGES, envelope(from, to, payload), new UUID(0, from));
     }
 
     private static Envelope envelope(int from, int to, Bytes payload) {

@@ -122,7 +122,11 @@ final class InMemoryTransport implements Transport {
             boolean last = copy == copies - 1;
             target.inbox(channel)
                     .put(
-                            new Delivery(channel, copy(envelope), last ? link : null),
+                            new Delivery(
+                                    channel,
+                                    copy(envelope),
+                                    handshake().incarnation(),
+                                    last ? link : null),
                             faults.delayNanos());
         }
         return true;
@@ -147,7 +151,9 @@ final class InMemoryTransport implements Transport {
         Envelope envelope = delivery.envelope();
         delivery.leaveQueue();
         Listening listening = listeners.get(envelope.group());
-        boolean taken = listening != null && listening.deliver(delivery.channel(), envelope);
+        boolean taken =
+                listening != null
+                        && listening.deliver(delivery.channel(), envelope, delivery.presented());
         Link link = links.get(envelope.from());
         if (link != null) {
             link.received(envelope.payload().size(), taken);

@@ -3,6 +3,7 @@ package io.quorate.transport.inmemory;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,13 +22,13 @@ final class Listening {
     }
 
     /** Calls the listener, and returns whether it accepted the envelope. */
-    boolean deliver(Channel channel, Envelope envelope) {
+    boolean deliver(Channel channel, Envelope envelope, UUID presented) {
         synchronized (channel == Channel.BULK ? bulk : messages) {
             if (ended) {
                 return false;
             }
             try {
-                listener.onEnvelope(channel, envelope);
+                listener.onEnvelope(channel, envelope, presented);
                 return true;
             } catch (RuntimeException e) {
                 LOG.warn("node {} failed to process an envelope", envelope.to(), e);

@@ -4,11 +4,13 @@ import io.quorate.api.CertificateIdentity;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Envelope;
+import io.quorate.api.Handshake;
 import io.quorate.api.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -72,17 +74,19 @@ public final class Inbound {
             throw new CallerRefusedException(
                     "too many connections from nodes that are not members");
         }
-        return new Session(from, channel, lane.get());
+        return new Session(theirs.handshake(), channel, lane.get());
     }
 
     private final class Session implements InboundSession {
         private final NodeId from;
+        private final UUID presented;
         private final Channel channel;
         private final InboundLane lane;
         private volatile @Nullable Inflow flow;
 
-        Session(NodeId from, Channel channel, InboundLane lane) {
-            this.from = from;
+        Session(Handshake caller, Channel channel, InboundLane lane) {
+            this.from = caller.node();
+            this.presented = caller.incarnation();
             this.channel = channel;
             this.lane = lane;
         }
@@ -102,7 +106,7 @@ public final class Inbound {
         @Override
         public void deliver(List<Envelope> batch) {
             Inflow opened = Objects.requireNonNull(flow, "the session is not open");
-            Inbound.this.deliver(from, channel, lane, opened, batch);
+            Inbound.this.deliver(from, presented, channel, lane, opened, batch);
         }
 
         @Override
@@ -191,12 +195,24 @@ public final class Inbound {
 
     /**
      * Passes a batch that arrived on the connection {@code flow} to the listeners, and counts its
-     * envelopes as received or dropped.
+     * envelopes as received or dropped. Prefer {@link #admit}, whose session also tells the
+     * listeners which node with this ID has called.
      */
     public void deliver(
             NodeId from, Channel channel, InboundLane lane, Inflow flow, List<Envelope> batch) {
+        deliver(from, null, channel, lane, flow, batch);
+    }
+
+    private void deliver(
+            NodeId from,
+            @Nullable UUID presented,
+            Channel channel,
+            InboundLane lane,
+            Inflow flow,
+            List<Envelope> batch) {
         Accepted accepted = new Accepted();
-        lane.deliver(flow, isNewest -> listeners.deliver(channel, batch, isNewest, accepted));
+        lane.deliver(
+                flow, isNewest -> listeners.deliver(channel, batch, presented, isNewest, accepted));
         Link link = links.apply(from);
         if (link != null) {
             link.received(accepted.envelopes, accepted.bytes);

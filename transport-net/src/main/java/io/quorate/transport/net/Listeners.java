@@ -5,6 +5,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -62,6 +63,7 @@ final class Listeners {
     void deliver(
             Channel channel,
             List<Envelope> batch,
+            @Nullable UUID presented,
             BooleanSupplier mayContinue,
             Consumer<Envelope> accepted) {
         Listening inside = null;
@@ -76,7 +78,7 @@ final class Listeners {
                     group = envelope.group();
                     inside = enter(group);
                 }
-                if (inside != null && inside.deliver(channel, envelope)) {
+                if (inside != null && inside.deliver(channel, envelope, presented)) {
                     accepted.accept(envelope);
                 }
             }

@@ -5,6 +5,8 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,12 +43,12 @@ final class Listening {
     /**
      * Calls the listener, and returns whether it accepted the envelope. Requires {@link #enter}.
      */
-    boolean deliver(Channel channel, Envelope envelope) {
+    boolean deliver(Channel channel, Envelope envelope, @Nullable UUID presented) {
         if (ended) {
             return false;
         }
         try {
-            listener.onEnvelope(channel, envelope);
+            listener.onEnvelope(channel, envelope, presented);
             return true;
         } catch (RuntimeException e) {
             LOG.warn("node {} failed to process an envelope", envelope.to(), e);

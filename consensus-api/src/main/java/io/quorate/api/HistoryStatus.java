@@ -1,0 +1,71 @@
+package io.quorate.api;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The history that a node belongs to. A history is everything that a group decides from its
+ * founding on; two groups with the same name and members still have different ones.
+ *
+ * @param id the same on all nodes of a history; empty until this node has founded or joined one
+ * @param problems what keeps this node and its peers apart, for as long as it does
+ */
+public record HistoryStatus(Optional<String> id, List<Problem> problems) {
+
+    /** The status of a node that has no history, and knows of no problem. */
+    public static final HistoryStatus NONE = new HistoryStatus(Optional.empty(), List.of());
+
+    public HistoryStatus {
+        problems = List.copyOf(problems);
+    }
+
+    /** The kinds of problems. Later releases may add more. */
+    public enum Kind {
+        /** The node has no data, and its {@link FoundingRule} is not met. */
+        NOT_FOUNDED(
+                "start the missing nodes; only if the group is new, and must begin without them,"
+                        + " call Replica.found"),
+
+        /** Nodes without a history have different member lists, or different restored states. */
+        FOUNDERS_DIFFER("give all nodes the same list of members, and the same initial state"),
+
+        /** The node has no data, and the running group has not made it a member. */
+        NOT_ADDED("call engine().changeMembership on the group's leader, to add this node"),
+
+        /** A peer belongs to another history. */
+        OTHER_HISTORY(
+                "if that is a node of another group, correct the addresses. Otherwise choose the"
+                        + " history to keep, stop the other's nodes, and add them with empty"
+                        + " folders by engine().changeMembership"),
+
+        /** A peer has another storage than the one that this history knows. */
+        DATA_LOST(
+                "if that is a node of another group, correct the addresses. Otherwise remove it"
+                        + " by engine().changeMembership, and add it under a new ID"),
+
+        /** The node's list of members fits no membership that its group is known to have had. */
+        MEMBER_LIST(
+                "a list changes no running group: call engine().changeMembership on the leader,"
+                        + " or restart this node with the right list");
+
+        private final String remedy;
+
+        Kind(String remedy) {
+            this.remedy = remedy;
+        }
+    }
+
+    /**
+     * A problem that needs a person.
+     *
+     * @param node the node that has to change: a peer, or this one
+     * @param description what is wrong, as a clause that names the nodes
+     */
+    public record Problem(Kind kind, NodeId node, String description) {
+
+        /** The description, and what an application can do about it. */
+        public String message() {
+            return description + "; " + kind.remedy;
+        }
+    }
+}

@@ -1,0 +1,307 @@
+package io.quorate.runtime.history;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.FoundingRule;
+import io.quorate.api.HistoryStatus.Kind;
+import io.quorate.api.HistoryStatus.Problem;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.runtime.history.Hello.Belongs;
+import io.quorate.runtime.history.Hello.Fresh;
+import io.quorate.runtime.history.History.NodeStorage;
+import io.quorate.runtime.history.History.Origin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Finds a history for a storage that has none: it joins the one that a peer has, or founds one with
+ * peers that have none either.
+ *
+ * <p>Invariant: a node founds nothing while it hears of a history.
+ */
+final class Bootstrap {
+
+    /** How long enough founders wait for a member to which a connection has failed. */
+    private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long they wait for a member whose first connection is still being made. */
+    private static final long CONNECTING_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** How long they wait for a member that is connected, but says nothing. */
+    private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * What a node has heard lately.
+     *
+     * @param older the peers that run a build without histories, each with its incarnation if the
+     *     transport tells it
+     */
+    record Survey(List<Hello> hellos, Map<NodeId, Optional<UUID>> older, List<PeerLink> links) {
+        boolean hasHeard(NodeId node) {
+            return older.containsKey(node)
+                    || hellos.stream().anyMatch(hello -> hello.from().equals(node));
+        }
+    }
+
+    private final HistoryStore store;
+    private final NodeStorage self;
+    private final Membership listed;
+    private final FoundingRule rule;
+    private volatile boolean isRequested;
+
+    /** Since when enough founders have been up. */
+    private OptionalLong enoughSince = OptionalLong.empty();
+
+    Bootstrap(HistoryStore store, Membership listed, FoundingRule rule) {
+        this.store = store;
+        this.self = store.self();
+        this.listed = listed;
+        this.rule = rule;
+    }
+
+    /** Lets a majority found, whatever the rule. May be called on any thread. */
+    void request() {
+        isRequested = true;
+    }
+
+    Fresh standing() {
+        return new Fresh(
+                mayFound() ? listed.voters() : List.of(),
+                store.beginning(),
+                store.record().isWarned());
+    }
+
+    private boolean mayFound() {
+        return !store.isReplacement()
+                && (store.hasManyGroups() || listed.voters().contains(self.node()));
+    }
+
+    /**
+     * Stores a history if the survey allows one.
+     *
+     * @return what the node is waiting for, if that may need a person
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Amnesia} if a peer's
+     *     history knows this node by another storage
+     */
+    Optional<Problem> advance(Survey survey, long now) {
+        List<Hello> founded =
+                survey.hellos().stream()
+                        .filter(each -> each.standing() instanceof Belongs)
+                        .toList();
+        if (founded.isEmpty()) {
+            return found(survey, now);
+        }
+        enoughSince = OptionalLong.empty();
+        return join(founded);
+    }
+
+    // ---- joining ----
+
+    private Optional<Problem> join(List<Hello> founded) {
+        List<Hello> answers = founded.stream().filter(this::isAnswer).toList();
+        for (Hello hello : answers) {
+            History history = historyOf(hello);
+            if (((Belongs) hello.standing()).listsReceiver()
+                    && !hasLostData(history)
+                    && !hasOtherBeginning(history)) {
+                store.save(
+                        store.record()
+                                .with(store.isReplacement() ? history : history.joinedBy(self)));
+                return Optional.empty();
+            }
+        }
+        if (answers.isEmpty()) {
+            return waiting(
+                    Kind.NOT_ADDED,
+                    "is called by node %s, which has data, but cannot reach that node",
+                    founded.get(0).from());
+        }
+        store.save(store.record().warned());
+        for (Hello hello : answers) {
+            if (hasLostData(historyOf(hello))) {
+                throw amnesia(hello).asException();
+            }
+        }
+        Hello first = answers.get(0);
+        return hasOtherBeginning(historyOf(first))
+                ? waiting(
+                        Kind.FOUNDERS_DIFFER,
+                        "was given a state with which the group of node %s did not begin",
+                        first.from())
+                : waiting(
+                        Kind.NOT_ADDED,
+                        "has no data, and is not a member of the group that node %s runs",
+                        first.from());
+    }
+
+    /** Whether the sender hears this node too. A stray caller then decides nothing here. */
+    private boolean isAnswer(Hello hello) {
+        return hello.echo().equals(store.boot());
+    }
+
+    private static History historyOf(Hello hello) {
+        return ((Belongs) hello.standing()).history();
+    }
+
+    private boolean hasLostData(History history) {
+        return !store.isReplacement() && history.knowsOtherwise(self);
+    }
+
+    private boolean hasOtherBeginning(History history) {
+        return store.beginning() != 0
+                && history.origin() == Origin.FOUNDED
+                && history.beginning() != store.beginning();
+    }
+
+    private ConsensusError amnesia(Hello witness) {
+        return new ConsensusError.Amnesia(
+                self.node(),
+                witness.from(),
+                "incarnation " + historyOf(witness).incarnationsOf(self.node()).get(0),
+                "incarnation " + self.incarnation() + ", which is new");
+    }
+
+    // ---- founding ----
+
+    private Optional<Problem> found(Survey survey, long now) {
+        List<NodeId> voters = store.hasManyGroups() ? nodesOf(survey) : listed.voters();
+        List<Hello> founders =
+                survey.hellos().stream()
+                        .filter(hello -> voters.contains(hello.from()))
+                        .filter(hello -> isAnswer(hello) && agrees(hello))
+                        .toList();
+        List<NodeId> missing = new ArrayList<>(voters);
+        missing.remove(self.node());
+        missing.removeAll(survey.older().keySet());
+        founders.forEach(hello -> missing.remove(hello.from()));
+
+        boolean isEnough =
+                mayFound()
+                        ? isEnough(survey, voters.size(), missing.size())
+                        : !survey.older().isEmpty();
+        if (!isEnough || lacksRestoredState(survey)) {
+            enoughSince = OptionalLong.empty();
+            return whyNotFounded(survey, missing);
+        }
+        enoughSince = OptionalLong.of(enoughSince.orElse(now));
+        long waited = now - enoughSince.getAsLong();
+        if (missing.isEmpty() || waited >= patienceNanos(survey)) {
+            store.save(store.record().with(newHistory(founders, survey.older())));
+        }
+        return Optional.empty();
+    }
+
+    /** On a node with many groups, this node and all its peers. */
+    private List<NodeId> nodesOf(Survey survey) {
+        return Stream.concat(Stream.of(self.node()), survey.links().stream().map(PeerLink::peer))
+                .toList();
+    }
+
+    private static Fresh fresh(Hello hello) {
+        return (Fresh) hello.standing();
+    }
+
+    private boolean agrees(Hello hello) {
+        return store.hasManyGroups()
+                || (fresh(hello).voters().equals(listed.voters())
+                        && fresh(hello).beginning() == store.beginning());
+    }
+
+    /** Whether a peer was restored and this node was not, so that empty nodes could outvote it. */
+    private boolean lacksRestoredState(Survey survey) {
+        return store.beginning() == 0
+                && survey.hellos().stream().anyMatch(hello -> fresh(hello).beginning() != 0);
+    }
+
+    private boolean isEnough(Survey survey, int voters, int missing) {
+        // On a node with many groups, each group waits for a majority of its own founders.
+        boolean isMajority = store.hasManyGroups() ? voters - missing > 1 : 2 * missing < voters;
+        if (isRequested) {
+            return isMajority;
+        }
+        boolean isWarned =
+                store.record().isWarned()
+                        || survey.hellos().stream().anyMatch(hello -> fresh(hello).isWarned());
+        return switch (rule) {
+            case MAJORITY -> isMajority && (!isWarned || missing == 0);
+            case ALL -> missing == 0;
+            case MANUAL -> false;
+        };
+    }
+
+    /** How long to wait for the members that have not been heard, and may have a history. */
+    private static long patienceNanos(Survey survey) {
+        if (!survey.older().isEmpty()) {
+            // An older build says nothing to a node that it does not list.
+            return REFUSED_NANOS;
+        }
+        return survey.links().stream()
+                .filter(link -> !survey.hasHeard(link.peer()))
+                .mapToLong(Bootstrap::patienceNanos)
+                .max()
+                .orElse(REFUSED_NANOS);
+    }
+
+    private static long patienceNanos(PeerLink link) {
+        if (link.connected()) {
+            return SILENT_NANOS;
+        }
+        return link.problem().isPresent() ? REFUSED_NANOS : CONNECTING_NANOS;
+    }
+
+    private History newHistory(List<Hello> founders, Map<NodeId, Optional<UUID>> older) {
+        List<NodeStorage> first = new ArrayList<>(List.of(self));
+        founders.forEach(hello -> first.add(hello.sender()));
+        older.forEach((node, known) -> known.ifPresent(id -> first.add(new NodeStorage(node, id))));
+        Origin origin = older.isEmpty() ? Origin.FOUNDED : Origin.INHERITED;
+        return History.of(
+                store.hasManyGroups() ? Origin.SHARED : origin,
+                listed.members(),
+                store.beginning(),
+                first);
+    }
+
+    private Optional<Problem> whyNotFounded(Survey survey, List<NodeId> missing) {
+        if (!mayFound()) {
+            return waiting(Kind.NOT_ADDED, "hears no node of a running group");
+        }
+        for (Hello hello : survey.hellos()) {
+            Fresh other = fresh(hello);
+            if (other.beginning() != store.beginning() && !other.voters().isEmpty()) {
+                return waiting(
+                        Kind.FOUNDERS_DIFFER,
+                        "and node %s would begin with different states, as if only one had been"
+                                + " restored, or from another backup",
+                        hello.from());
+            }
+            if (!agrees(hello) && missing.contains(hello.from())) {
+                return waiting(
+                        Kind.FOUNDERS_DIFFER,
+                        "would found a group of the voters %s, and node %s %s",
+                        listed.voters(),
+                        hello.from(),
+                        other.voters().isEmpty() ? "none" : "one of " + other.voters());
+            }
+        }
+        if (store.hasManyGroups() && !store.record().isWarned()) {
+            return Optional.empty();
+        }
+        return rule == FoundingRule.MANUAL && !isRequested
+                ? waiting(Kind.NOT_FOUNDED, "has no data, and founds a group only on request")
+                : waiting(Kind.NOT_FOUNDED, "has no data, and waits for the nodes %s", missing);
+    }
+
+    // The annotation that Error Prone asks for would be a dependency of applications.
+    @SuppressWarnings("AnnotateFormatMethod")
+    private Optional<Problem> waiting(Kind kind, String format, Object... values) {
+        String description = "node " + self.node() + " " + format.formatted(values);
+        return Optional.of(new Problem(kind, self.node(), description));
+    }
+}

@@ -1,0 +1,224 @@
+package io.quorate.runtime.history;
+
+import io.quorate.api.HistoryStatus.Kind;
+import io.quorate.api.HistoryStatus.Problem;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.history.Hello.Belongs;
+import io.quorate.runtime.host.BootTokens;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** What the {@link HistoryHandshake} has last heard from one node ID, and sent to it. */
+final class Contact {
+
+    /** How long a message says something about the present. */
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /**
+     * How long a peer must send envelopes and no hello to count as an older build, if its transport
+     * does not tell what it presented.
+     */
+    private static final long NO_HELLO_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /**
+     * An envelope that had no pass.
+     *
+     * @param presented what its sender presented; null if the transport does not tell
+     * @param isReplacement whether it introduced a storage that replaces a lost one
+     */
+    record Refused(@Nullable UUID presented, boolean isReplacement) {}
+
+    private final NodeId node;
+
+    /** The last hello; null if there was none, or an older build has used the ID since. */
+    private @Nullable Hello hello;
+
+    /** The last envelope of an older build; null if there was none since the last hello. */
+    private @Nullable Refused older;
+
+    /** The incarnation that was last admitted during this boot. */
+    private @Nullable UUID admitted;
+
+    private long heardNanos;
+    private OptionalLong unknownSince = OptionalLong.empty();
+    private OptionalLong sentNanos = OptionalLong.empty();
+    private OptionalLong guestSince = OptionalLong.empty();
+    private boolean owesReply;
+
+    /**
+     * Whether an envelope was refused since the last hello, so that the peer may have restarted.
+     */
+    private boolean isInDoubt;
+
+    private boolean isAdmitted;
+
+    Contact(NodeId node) {
+        this.node = node;
+    }
+
+    /** Returns whether the hello comes from another boot than the last one. */
+    boolean onHello(Hello received, long now) {
+        boolean isNewBoot = hello == null || !hello.boot().equals(received.boot());
+        hello = received;
+        older = null;
+        heardNanos = now;
+        unknownSince = OptionalLong.empty();
+        isInDoubt = false;
+        owesReply |= received.wantsReply();
+        return isNewBoot;
+    }
+
+    void onRefused(Refused refused, long now) {
+        UUID presented = refused.presented();
+        isInDoubt = true;
+        unknownSince = OptionalLong.of(unknownSince.orElse(now));
+        boolean isOlder =
+                presented == null
+                        ? now - unknownSince.getAsLong() >= NO_HELLO_NANOS
+                        : !BootTokens.isToken(presented);
+        if (isOlder) {
+            hello = null;
+            older = refused;
+            heardNanos = now;
+            isInDoubt = false;
+        }
+    }
+
+    Optional<Hello> lastHello() {
+        return Optional.ofNullable(hello);
+    }
+
+    Optional<Refused> lastOfOlderBuild() {
+        return Optional.ofNullable(older);
+    }
+
+    boolean isRecent(long now) {
+        return now - heardNanos < RECENT_NANOS;
+    }
+
+    /** The history in the last hello. */
+    Optional<History> history() {
+        return hello != null && hello.standing() instanceof Belongs belongs
+                ? Optional.of(belongs.history())
+                : Optional.empty();
+    }
+
+    /**
+     * Grants or refuses a pass, for a node that has a history.
+     *
+     * @param wasAdded whether a change of the membership has made, or kept, the peer a member
+     */
+    void judge(HistoryStore store, boolean wasAdded, Passes passes) {
+        History own = store.history().orElseThrow();
+        if (hello != null) {
+            // Until this node has stored what the peer knows, it could forget a conflict.
+            boolean isSame =
+                    history()
+                            .filter(theirs -> own.isSameAs(theirs) && knowsAllOf(own, theirs))
+                            .isPresent();
+            if (isSame && hello.standing() instanceof Belongs belongs) {
+                // Misled nodes could elect each other. A node whose log has added one will not.
+                isAdmitted = !belongs.isMisled() || wasAdded;
+                admitted = hello.sender().incarnation();
+                passes.grant(node, hello.boot(), isAdmitted);
+            } else {
+                isAdmitted = false;
+                passes.refuse(node, hello.boot());
+            }
+        } else if (older != null) {
+            UUID incarnation = older.presented();
+            isAdmitted =
+                    incarnation == null || older.isReplacement() || isKnown(incarnation, store);
+            if (isAdmitted) {
+                admitted = incarnation;
+                passes.grant(node, incarnation, true);
+            }
+        }
+    }
+
+    private static boolean knowsAllOf(History one, History other) {
+        return one.mergedWith(other).equals(one);
+    }
+
+    /** Whether an older build has a storage that this node knows, or is the first with its ID. */
+    private boolean isKnown(UUID incarnation, HistoryStore store) {
+        return incarnation.equals(admitted)
+                || store.incarnationsOf(node).contains(incarnation)
+                || (admitted == null && store.incarnationsOf(node).isEmpty());
+    }
+
+    /** Whether both sides know all that they need of each other, so that no hello is due. */
+    boolean isSettled(HistoryStore store) {
+        if (!isAdmitted || isInDoubt) {
+            return false;
+        }
+        return hello == null
+                || (hello.echo().equals(store.boot())
+                        && knowsAllOf(history().orElseThrow(), store.history().orElseThrow()));
+    }
+
+    /** Whether to send a hello now. If so, it counts as sent. */
+    boolean takeHelloDue(boolean asks, long intervalNanos, long now) {
+        boolean isDue =
+                owesReply
+                        || (asks
+                                && (sentNanos.isEmpty()
+                                        || now - sentNanos.getAsLong() >= intervalNanos));
+        if (isDue) {
+            owesReply = false;
+            sentNanos = OptionalLong.of(now);
+        }
+        return isDue;
+    }
+
+    /**
+     * The peer's own address, while it asks and is not admitted. It needs an answer even if this
+     * node does not list it: otherwise it would found a history beside this node's.
+     */
+    Optional<Member> asGuest(long now) {
+        if (hello != null && hello.wantsReply() && !isAdmitted) {
+            guestSince = OptionalLong.of(heardNanos);
+        }
+        return hello != null
+                        && guestSince.isPresent()
+                        && now - guestSince.getAsLong() < RECENT_NANOS
+                ? Optional.of(Member.voter(node, hello.address()))
+                : Optional.empty();
+    }
+
+    /**
+     * Why the peer is refused, if it needs a person. A peer that has lost its data stops, so that
+     * problem stays until the ID is heard again.
+     *
+     * @param isPeer whether this node connects to that ID
+     */
+    Optional<Problem> problem(HistoryStore store, boolean isPeer, long now) {
+        History own = store.history().orElseThrow();
+        NodeId self = store.self().node();
+        Optional<History> other = history().filter(theirs -> !own.isSameAs(theirs));
+        if (other.isPresent() && hello != null && isRecent(now)) {
+            String text = "node %s at %s belongs to the history %s, and node %s to %s";
+            return problem(
+                    Kind.OTHER_HISTORY,
+                    text.formatted(node, hello.address(), other.get().id(), self, own.id()));
+        }
+        boolean isUnknownStorage =
+                hello == null
+                        ? older != null && !isAdmitted
+                        : hello.standing() instanceof Hello.Fresh fresh
+                                && !fresh.voters().isEmpty()
+                                && own.knowsOtherwise(hello.sender());
+        String text = "node %s has lost what it had stored: node %s knows it by another storage";
+        return isUnknownStorage && isPeer
+                ? problem(Kind.DATA_LOST, text.formatted(node, self))
+                : Optional.empty();
+    }
+
+    private Optional<Problem> problem(Kind kind, String description) {
+        return Optional.of(new Problem(kind, node, description));
+    }
+}

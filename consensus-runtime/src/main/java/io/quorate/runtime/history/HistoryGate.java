@@ -1,0 +1,360 @@
+package io.quorate.runtime.history;
+
+import io.quorate.api.Channel;
+import io.quorate.api.ClusterId;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Envelope;
+import io.quorate.api.EnvelopeListener;
+import io.quorate.api.FoundingRule;
+import io.quorate.api.HistoryStatus;
+import io.quorate.api.HistoryStatus.Kind;
+import io.quorate.api.HistoryStatus.Problem;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.TlsStatus;
+import io.quorate.api.Transport;
+import io.quorate.runtime.host.BootTokens;
+import io.quorate.runtime.host.Incarnations;
+import io.quorate.runtime.host.Lanes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's transport, which delivers only the envelopes of peers that have the node's history. It
+ * restricts no sending: a node of another history drops what it gets, as this one does.
+ */
+public final class HistoryGate implements ReplicaRuntime.Gate {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryGate.class);
+
+    /**
+     * What the node was started with.
+     *
+     * @param members its list of members, which includes the node
+     * @param onProblem receives each problem when it arises; it must not block
+     */
+    public record Setup(
+            ClusterId cluster,
+            List<Member> members,
+            FoundingRule rule,
+            Consumer<Problem> onProblem) {
+
+        /** A setup that logs each problem, with the remedy for an application. */
+        public Setup(ClusterId cluster, List<Member> members, FoundingRule rule) {
+            this(cluster, members, rule, problem -> LOG.warn("{}", problem.message()));
+        }
+    }
+
+    private final ClusterId cluster;
+    private final NodeId self;
+    private final HistoryStore store;
+    private final Transport transport;
+    private final Lanes lanes;
+    private final MemberList list;
+    private final Bootstrap bootstrap;
+    private final Passes passes = new Passes();
+    private final HistoryHandshake handshake;
+    private final Problems problems;
+    private final Connections connections;
+
+    /** The last hello, and the last refused envelope, of each sender since the last poll. */
+    private final ConcurrentSkipListMap<NodeId, Hello> hellos = new ConcurrentSkipListMap<>();
+
+    private final ConcurrentSkipListMap<NodeId, Contact.Refused> refused =
+            new ConcurrentSkipListMap<>();
+
+    private final AtomicBoolean isPollQueued = new AtomicBoolean();
+    private volatile Supplier<Membership> membership;
+    private volatile Consumer<ConsensusError> onFailure = error -> LOG.error("{}", error.message());
+    private volatile boolean isRunning;
+
+    /** Incremented by each poll, so that the timers of earlier ones do nothing. */
+    private long polls;
+
+    private HistoryGate(Setup setup, HistoryStore store, Transport transport, Lanes lanes) {
+        this.cluster = setup.cluster();
+        this.self = store.self().node();
+        this.store = store;
+        this.transport = transport;
+        this.lanes = lanes;
+        this.list = new MemberList(self, setup.members(), store.history());
+        this.bootstrap = new Bootstrap(store, list.listed(), setup.rule());
+        this.handshake = new HistoryHandshake(cluster, store, list, bootstrap, passes, transport);
+        this.problems = new Problems(self, setup.onProblem());
+        this.connections = new Connections(self, list, transport);
+        this.membership = list::initial;
+    }
+
+    /**
+     * Puts a gate before a transport that is not started yet. The gate closes the transport and the
+     * lanes, also if this method fails.
+     *
+     * @param transport presents {@link HistoryStore#boot} in its handshake
+     * @param lanes its loop lane may block
+     */
+    public static HistoryGate open(
+            Setup setup, HistoryStore store, Transport transport, Lanes lanes) {
+        try {
+            store.beginAlone(setup.members());
+            return new HistoryGate(setup, store, transport, lanes);
+        } catch (RuntimeException | Error e) {
+            lanes.close();
+            transport.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Creates a transport behind a gate that has a thread of its own.
+     *
+     * @param transports creates the transport, given what it must present in its handshake
+     */
+    public static HistoryGate withThread(
+            Setup setup, HistoryStore store, Function<UUID, Transport> transports) {
+        return open(
+                setup,
+                store,
+                transports.apply(store.boot()),
+                Lanes.withThreads("history-" + store.self().node()));
+    }
+
+    // ---- the history ----
+
+    @Override
+    public Membership initialMembers() {
+        return list.initial();
+    }
+
+    @Override
+    public void guard(ConsensusEngine engine, Consumer<ConsensusError> failed) {
+        membership = () -> engine.status().membership();
+        onFailure(failed);
+    }
+
+    /** Sets the callback of {@link #guard}, for a node that has no single engine. */
+    public void onFailure(Consumer<ConsensusError> failed) {
+        onFailure = failed;
+    }
+
+    @Override
+    public void found() {
+        bootstrap.request();
+        wake();
+    }
+
+    @Override
+    public HistoryStatus status() {
+        return new HistoryStatus(
+                store.history().map(history -> history.id().toString()), problems.reported());
+    }
+
+    /**
+     * Whether {@code id}, from a peer's {@link #status}, names this node's history. While nodes
+     * that founded or upgraded at the same time have yet to meet, it has more than one ID.
+     */
+    public boolean hasHistory(String id) {
+        return store.history().stream()
+                .flatMap(history -> history.storages().stream())
+                .anyMatch(storage -> storage.incarnation().toString().equals(id));
+    }
+
+    // ---- receiving ----
+
+    @Override
+    public void listen(int group, EnvelopeListener listener) {
+        transport.listen(group, new Filter(listener));
+    }
+
+    private final class Filter implements EnvelopeListener {
+        private final EnvelopeListener listener;
+
+        Filter(EnvelopeListener listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public void onEnvelope(Channel channel, Envelope envelope) {
+            onEnvelope(channel, envelope, null);
+        }
+
+        @Override
+        public void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
+            if (admits(envelope, presented)) {
+                listener.onEnvelope(channel, envelope, presented);
+            }
+        }
+
+        @Override
+        public boolean isPrompt() {
+            return listener.isPrompt();
+        }
+    }
+
+    private boolean admits(Envelope envelope, @Nullable UUID presented) {
+        if (passes.admit(envelope, presented)) {
+            return true;
+        }
+        boolean isOlder = presented != null && !BootTokens.isToken(presented);
+        refused.merge(
+                envelope.from(),
+                new Contact.Refused(presented, Incarnations.introducesReplacement(envelope)),
+                (first, next) -> first.isReplacement() ? first : next);
+        wake();
+        // An older build learns that it has lost its data only from the boot handshake. An empty
+        // storage has nothing to lose by that, whichever history it is meant for.
+        return isOlder && store.history().isPresent() && Incarnations.introducesEmptyLog(envelope);
+    }
+
+    private void onHello(Channel channel, Envelope envelope) {
+        if (!envelope.cluster().equals(cluster) || !envelope.to().equals(self)) {
+            return;
+        }
+        try {
+            Hello hello = Hello.decode(envelope.payload());
+            if (hello.from().equals(envelope.from()) && !hello.from().equals(self)) {
+                hellos.put(hello.from(), hello);
+                wake();
+            }
+        } catch (IllegalArgumentException e) {
+            LOG.warn("node {} sent an invalid message: {}", envelope.from(), e.getMessage());
+        }
+    }
+
+    // ---- the loop lane ----
+
+    private void wake() {
+        if (isRunning && isPollQueued.compareAndSet(false, true)) {
+            lanes.loop(
+                    () -> {
+                        isPollQueued.set(false);
+                        poll();
+                    });
+        }
+    }
+
+    private void poll() {
+        if (!isRunning) {
+            return;
+        }
+        long delayNanos;
+        try {
+            delayNanos = exchange(membership.get(), lanes.nanoTime());
+        } catch (ConsensusException e) {
+            isRunning = false;
+            onFailure.accept(e.error());
+            return;
+        }
+        long poll = ++polls;
+        lanes.loopAfter(
+                delayNanos,
+                () -> {
+                    if (poll == polls) {
+                        poll();
+                    }
+                });
+    }
+
+    /** Runs one round of the handshake, and returns the time until the next. */
+    private long exchange(Membership current, long now) {
+        for (Map.Entry<NodeId, Contact.Refused> each; (each = refused.pollFirstEntry()) != null; ) {
+            handshake.onRefused(each.getKey(), each.getValue(), now);
+        }
+        for (Map.Entry<NodeId, Hello> each; (each = hellos.pollFirstEntry()) != null; ) {
+            handshake.onHello(each.getValue(), now);
+        }
+        if (connections.takeChanged()) {
+            handshake.onChange(now);
+        }
+        List<NodeId> peers = connections.peers();
+        handshake.judge(current, peers, now);
+        connections.update(current, handshake.guests(now));
+        problems.update(handshake.problems(current, peers, now), now);
+        return handshake.send(current, peers, now);
+    }
+
+    // ---- the rest of the transport ----
+
+    @Override
+    public void start() {
+        if (store.history().isPresent()) {
+            list.problem(store.record(), membership.get())
+                    .ifPresent(problem -> problems.foundAtStart(problem, lanes.nanoTime()));
+        }
+        transport.listen(ReservedGroups.HISTORY, EnvelopeListener.prompt(this::onHello));
+        transport.start();
+        isRunning = true;
+        wake();
+    }
+
+    @Override
+    public void unlisten(int group) {
+        transport.unlisten(group);
+    }
+
+    @Override
+    public String address() {
+        return transport.address();
+    }
+
+    @Override
+    public boolean send(Channel channel, Envelope envelope) {
+        return transport.send(channel, envelope);
+    }
+
+    @Override
+    public int payloadBytesMax() {
+        return transport.payloadBytesMax();
+    }
+
+    @Override
+    public void updatePeers(List<Member> members) {
+        connections.want(members);
+        wake();
+    }
+
+    /** The links to the peers. A link to a node of another history counts as not connected. */
+    @Override
+    public List<PeerLink> links() {
+        List<NodeId> peers = connections.peers();
+        return transport.links().stream()
+                .filter(link -> peers.contains(link.peer()))
+                .map(this::withProblem)
+                .toList();
+    }
+
+    private PeerLink withProblem(PeerLink link) {
+        Optional<Problem> other =
+                problems.reported().stream()
+                        .filter(each -> each.kind() == Kind.OTHER_HISTORY)
+                        .filter(each -> each.node().equals(link.peer()))
+                        .findFirst();
+        return other.map(problem -> link.refused(problem.description())).orElse(link);
+    }
+
+    @Override
+    public TlsStatus tls() {
+        return transport.tls();
+    }
+
+    @Override
+    public void close() {
+        isRunning = false;
+        lanes.close();
+        transport.close();
+    }
+}

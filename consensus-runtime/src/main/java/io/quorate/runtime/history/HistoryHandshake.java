@@ -1,0 +1,212 @@
+package io.quorate.runtime.history;
+
+import io.quorate.api.Channel;
+import io.quorate.api.ClusterId;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Envelope;
+import io.quorate.api.HistoryStatus.Problem;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.Transport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Exchanges hellos with the peers until both sides know each other's history, and grants a pass to
+ * those with the same one. It is silent from then on. Used on one lane, which it blocks while it
+ * writes.
+ *
+ * <p>Invariant: a peer gets a pass only after this node has durably stored all that the peer has
+ * told it about their history.
+ */
+final class HistoryHandshake {
+
+    /** The interval of hellos after a change, when an answer is likely and others wait for it. */
+    private static final long EAGER_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
+
+    private static final long EAGER_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ClusterId cluster;
+    private final HistoryStore store;
+    private final MemberList list;
+    private final Bootstrap bootstrap;
+    private final Passes passes;
+    private final Transport transport;
+    private final Map<NodeId, Contact> contacts = new TreeMap<>();
+
+    /** What the node is waiting for, while it has no history. */
+    private Optional<Problem> waiting = Optional.empty();
+
+    private long changedNanos;
+
+    HistoryHandshake(
+            ClusterId cluster,
+            HistoryStore store,
+            MemberList list,
+            Bootstrap bootstrap,
+            Passes passes,
+            Transport transport) {
+        this.cluster = cluster;
+        this.store = store;
+        this.list = list;
+        this.bootstrap = bootstrap;
+        this.passes = passes;
+        this.transport = transport;
+    }
+
+    private Contact contact(NodeId node) {
+        return contacts.computeIfAbsent(node, Contact::new);
+    }
+
+    /** Notes the start, or a change of the peers. */
+    void onChange(long now) {
+        changedNanos = now;
+    }
+
+    void onHello(Hello hello, long now) {
+        if (contact(hello.from()).onHello(hello, now)) {
+            onChange(now);
+        }
+    }
+
+    void onRefused(NodeId from, Contact.Refused refused, long now) {
+        contact(from).onRefused(refused, now);
+    }
+
+    /**
+     * Stores what the hellos have taught, and updates the passes.
+     *
+     * @param current the engine's membership
+     * @throws ConsensusException if the storage has failed, or replaces a lost one
+     */
+    void judge(Membership current, List<NodeId> peers, long now) {
+        HistoryRecord before = store.record();
+        try {
+            if (store.history().isEmpty()) {
+                waiting = bootstrap.advance(survey(peers, now), now);
+            }
+            store.history().ifPresent(own -> store.save(learn(own, current)));
+        } catch (ConsensusException e) {
+            // The record is unchanged, and the next round tries again.
+            if (!(e.error() instanceof ConsensusError.DiskFull)) {
+                throw e;
+            }
+        }
+        if (!store.record().equals(before)) {
+            onChange(now);
+        }
+        if (store.history().isPresent()) {
+            contacts.forEach(
+                    (node, contact) ->
+                            contact.judge(
+                                    store,
+                                    current.version() > 0 && current.contains(node),
+                                    passes));
+        }
+    }
+
+    private Bootstrap.Survey survey(List<NodeId> peers, long now) {
+        List<Hello> hellos = new ArrayList<>();
+        Map<NodeId, Optional<UUID>> older = new TreeMap<>();
+        contacts.forEach(
+                (node, contact) -> {
+                    if (contact.isRecent(now)) {
+                        contact.lastHello().ifPresent(hellos::add);
+                        contact.lastOfOlderBuild()
+                                .ifPresent(
+                                        last ->
+                                                older.put(
+                                                        node,
+                                                        Optional.ofNullable(last.presented())));
+                    }
+                });
+        return new Bootstrap.Survey(
+                hellos,
+                older,
+                transport.links().stream().filter(link -> peers.contains(link.peer())).toList());
+    }
+
+    private HistoryRecord learn(History own, Membership current) {
+        History merged = own;
+        for (Contact contact : contacts.values()) {
+            merged =
+                    contact.history()
+                            .filter(merged::isSameAs)
+                            .map(merged::mergedWith)
+                            .orElse(merged);
+        }
+        HistoryRecord record = store.record().with(merged);
+        return current.version() == 0
+                ? record
+                : record.withList(current.voters()).withList(MemberList.ids(current));
+    }
+
+    /** The callers that need an answer, whether or not they are peers. */
+    List<Member> guests(long now) {
+        return contacts.values().stream().flatMap(each -> each.asGuest(now).stream()).toList();
+    }
+
+    /** Sends the hellos that are due, and returns the time until more may be. */
+    long send(Membership current, List<NodeId> peers, long now) {
+        long interval = now - changedNanos < EAGER_NANOS ? EAGER_INTERVAL_NANOS : INTERVAL_NANOS;
+        peers.forEach(this::contact);
+        boolean isSettled = true;
+        for (Map.Entry<NodeId, Contact> each : contacts.entrySet()) {
+            Contact contact = each.getValue();
+            boolean asks = peers.contains(each.getKey()) && !contact.isSettled(store);
+            isSettled &= !asks;
+            if (contact.takeHelloDue(asks, interval, now)) {
+                send(each.getKey(), hello(each.getKey(), asks, current));
+            }
+        }
+        return isSettled ? INTERVAL_NANOS : interval;
+    }
+
+    private Hello hello(NodeId to, boolean asks, Membership current) {
+        Optional<History> own = store.history();
+        return new Hello(
+                store.self(),
+                store.boot(),
+                contact(to).lastHello().map(Hello::boot).orElse(Hello.NO_ECHO),
+                list.own().address(),
+                asks,
+                own.isEmpty()
+                        ? bootstrap.standing()
+                        : new Hello.Belongs(
+                                own.get(),
+                                listsPeer(own.get(), to, current),
+                                list.isMisled(own.get(), current)));
+    }
+
+    private boolean listsPeer(History own, NodeId peer, Membership current) {
+        return store.hasManyGroups() || (current.contains(peer) && !list.isMisled(own, current));
+    }
+
+    private void send(NodeId to, Hello hello) {
+        transport.send(
+                Channel.MESSAGES,
+                new Envelope(
+                        cluster, ReservedGroups.HISTORY, 0, hello.from(), to, 0, hello.encode()));
+    }
+
+    List<Problem> problems(Membership current, List<NodeId> peers, long now) {
+        if (store.history().isEmpty()) {
+            return waiting.stream().toList();
+        }
+        List<Problem> problems = new ArrayList<>();
+        list.problem(store.record(), current).ifPresent(problems::add);
+        contacts.forEach(
+                (node, contact) ->
+                        contact.problem(store, peers.contains(node), now).ifPresent(problems::add));
+        return problems;
+    }
+}

@@ -1,0 +1,233 @@
+package io.quorate.runtime.history;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.Storage;
+import io.quorate.runtime.history.History.NodeStorage;
+import io.quorate.runtime.history.History.Origin;
+import io.quorate.runtime.host.BootTokens;
+import io.quorate.runtime.host.Incarnations;
+import io.quorate.runtime.storage.DamagedStorage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+
+/** What a node's storage says about its history. One thread writes it; any thread may read. */
+public final class HistoryStore {
+
+    /** The key of the boot handshake's record on a node with many groups. */
+    private static final Set<Integer> NODE_RECORD = Set.of(ReservedGroups.HOSTED_BOOTS);
+
+    private final NodeStorage self;
+    private final UUID boot;
+    private final boolean hasManyGroups;
+    private final Consumer<Bytes> write;
+
+    /** The storages of peers that the boot handshake has recorded. */
+    private final List<NodeStorage> peers = new ArrayList<>();
+
+    private final boolean isReplacement;
+
+    /** Whether the boot handshake has let the group's engine send protocol messages. */
+    private final boolean hasVoted;
+
+    private final long beginning;
+    private volatile HistoryRecord record;
+
+    private HistoryStore(
+            NodeStorage self,
+            UUID opening,
+            IntFunction<Optional<Bytes>> notes,
+            Set<Integer> keys,
+            LongSupplier beginning,
+            Consumer<Bytes> write) {
+        this.self = self;
+        this.boot = BootTokens.of(opening);
+        this.hasManyGroups = keys.equals(NODE_RECORD);
+        this.write = write;
+        this.record = HistoryRecord.read(notes);
+        List<Incarnations.Known> known =
+                keys.stream().map(key -> Incarnations.known(notes.apply(key))).toList();
+        known.forEach(
+                each -> each.peers().forEach((node, id) -> peers.add(new NodeStorage(node, id))));
+        this.isReplacement = known.stream().anyMatch(Incarnations.Known::isReplacement);
+        this.hasVoted =
+                !hasManyGroups
+                        && !isReplacement
+                        && known.stream().anyMatch(Incarnations.Known::isEstablished);
+        boolean isNew = record.history().isEmpty() && peers.isEmpty() && !isReplacement;
+        this.beginning = isNew ? beginning.getAsLong() : 0;
+    }
+
+    /**
+     * The history in the open storage of one group.
+     *
+     * @param logs the numbers of the logs of the group's generations
+     * @param mayBeRestored whether a snapshot in a storage without a history is the state to begin
+     *     with, which all founders must have
+     */
+    public static HistoryStore ofGroup(
+            NodeId node, Storage storage, Collection<Integer> logs, boolean mayBeRestored) {
+        return of(node, storage, withFirst(logs), () -> mayBeRestored ? beginningIn(storage) : 0);
+    }
+
+    /** The history in the open storage of a node with many groups. */
+    public static HistoryStore ofNode(NodeId node, Storage storage) {
+        return of(node, storage, NODE_RECORD, () -> 0);
+    }
+
+    private static HistoryStore of(
+            NodeId node, Storage storage, Set<Integer> keys, LongSupplier beginning) {
+        return new HistoryStore(
+                new NodeStorage(node, storage.incarnation()),
+                storage.opening(),
+                storage::note,
+                keys,
+                beginning,
+                note -> storage.putNote(HistoryRecord.KEY, note));
+    }
+
+    /**
+     * As {@link #ofGroup}, for a storage that is being repaired. It keeps no change.
+     *
+     * @param opening an ID for this boot, which a damaged storage does not have
+     */
+    public static HistoryStore ofDamagedGroup(
+            NodeId node, DamagedStorage storage, UUID opening, Collection<Integer> logs) {
+        return ofDamaged(node, storage, opening, withFirst(logs));
+    }
+
+    /** As {@link #ofDamagedGroup}, for a node with many groups. */
+    public static HistoryStore ofDamagedNode(NodeId node, DamagedStorage storage, UUID opening) {
+        return ofDamaged(node, storage, opening, NODE_RECORD);
+    }
+
+    private static HistoryStore ofDamaged(
+            NodeId node, DamagedStorage storage, UUID opening, Set<Integer> keys) {
+        return new HistoryStore(
+                new NodeStorage(node, storage.incarnation()),
+                opening,
+                storage::note,
+                keys,
+                () -> 0,
+                note -> {});
+    }
+
+    /** Adds the log of generation 0, whose metadata record outlasts it. */
+    private static Set<Integer> withFirst(Collection<Integer> logs) {
+        Set<Integer> all = new TreeSet<>(logs);
+        all.add(0);
+        return all;
+    }
+
+    /** Whether two storages belong to different histories. False if either has none. */
+    public static boolean areApart(Storage one, Storage other) {
+        Optional<History> first = HistoryRecord.read(one::note).history();
+        Optional<History> second = HistoryRecord.read(other::note).history();
+        return first.isPresent() && second.isPresent() && !first.get().isSameAs(second.get());
+    }
+
+    private static long beginningIn(Storage storage) {
+        return storage.snapshots(0)
+                .current()
+                .map(snapshot -> (snapshot.position() * 31 + snapshot.crc32c()) | Long.MIN_VALUE)
+                .orElse(0L);
+    }
+
+    /** Whether the storage neither belongs to a history, nor has been given a state. */
+    public boolean isEmpty() {
+        return history().isEmpty()
+                && peers.isEmpty()
+                && !hasVoted
+                && !isReplacement
+                && beginning == 0;
+    }
+
+    NodeStorage self() {
+        return self;
+    }
+
+    /** The token of this boot, which the node's transport must present. */
+    public UUID boot() {
+        return boot;
+    }
+
+    boolean hasManyGroups() {
+        return hasManyGroups;
+    }
+
+    /** Whether the storage replaces a lost one, so that it may join a history but found none. */
+    boolean isReplacement() {
+        return isReplacement;
+    }
+
+    /** See {@link History#beginning}; 0 unless the storage has yet to get its history. */
+    long beginning() {
+        return beginning;
+    }
+
+    HistoryRecord record() {
+        return record;
+    }
+
+    Optional<History> history() {
+        return record.history();
+    }
+
+    /** Stores the record durably, and only then lets others see it. */
+    void save(HistoryRecord changed) {
+        if (!changed.equals(record)) {
+            write.accept(changed.encode());
+            record = changed;
+        }
+    }
+
+    /** Every incarnation that this storage knew of a peer at its opening, or has in its history. */
+    List<UUID> incarnationsOf(NodeId peer) {
+        List<UUID> known = new ArrayList<>();
+        history().ifPresent(history -> known.addAll(history.incarnationsOf(peer)));
+        peers.stream()
+                .filter(storage -> storage.node().equals(peer))
+                .forEach(storage -> known.add(storage.incarnation()));
+        return known;
+    }
+
+    /**
+     * Gives a history to a storage that needs no peer for that: one that has run without an
+     * identity, or that of a sole voter, whose engine decides without any message.
+     */
+    void beginAlone(List<Member> listed) {
+        if (history().isPresent()) {
+            return;
+        }
+        boolean isSoleVoter =
+                !hasManyGroups && Membership.initial(listed).voters().equals(List.of(self.node()));
+        List<NodeStorage> first = new ArrayList<>(peers);
+        first.add(self);
+        if (!peers.isEmpty()) {
+            Origin origin = hasManyGroups ? Origin.SHARED : Origin.INHERITED;
+            save(record.with(History.of(origin, listed, 0, first)));
+        } else if (isSoleVoter && !isReplacement) {
+            save(record.with(History.of(Origin.FOUNDED, listed, beginning, first)));
+        } else if (hasVoted) {
+            throw new ConsensusError.Invalid(
+                            ("node %s has run without peers, and its list of members now has other"
+                                            + " voters; start it once with only itself, and then"
+                                            + " add the others by engine().changeMembership or"
+                                            + " 'quorate cluster add'")
+                                    .formatted(self.node()))
+                    .asException();
+        }
+    }
+}

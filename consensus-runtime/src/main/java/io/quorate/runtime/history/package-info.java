@@ -1,0 +1,12 @@
+/**
+ * Keeps the histories of different groups apart, and decides when a new one begins. Internal.
+ *
+ * <p>Begin at {@link io.quorate.runtime.history.HistoryGate}, the transport that every part of a
+ * node uses. It delivers only what {@code Passes} admits. {@code HistoryHandshake} issues the
+ * passes, after comparing the {@code History} in each peer's {@code Hello} with its own. A node
+ * without a history gets one from {@code Bootstrap}.
+ */
+@NullMarked
+package io.quorate.runtime.history;
+
+import org.jspecify.annotations.NullMarked;

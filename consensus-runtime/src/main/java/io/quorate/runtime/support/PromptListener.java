@@ -1,0 +1,25 @@
+package io.quorate.runtime.support;
+
+import io.quorate.api.Channel;
+import io.quorate.api.Envelope;
+import io.quorate.api.EnvelopeListener;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** A prompt listener that also wants to know what the sender presented in its handshake. */
+@FunctionalInterface
+public interface PromptListener extends EnvelopeListener {
+
+    @Override
+    void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented);
+
+    @Override
+    default void onEnvelope(Channel channel, Envelope envelope) {
+        onEnvelope(channel, envelope, null);
+    }
+
+    @Override
+    default boolean isPrompt() {
+        return true;
+    }
+}
