@@ -16,14 +16,19 @@ import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.local.Folders;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.KvStoreContext;
+import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.state.RestoredState;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
 import io.quorate.server.node.Node;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,14 +72,26 @@ public final class Restoration {
         this.target = config.dataDirectory().toAbsolutePath();
         this.staging = target.resolve(STAGING);
         this.removeFolder = removeFolder;
-        if (config.mode() != DeploymentMode.REPLICATED) {
-            throw new IllegalArgumentException("a standalone node cannot be restored");
+        if (isStandalone()) {
+            requirePersistent("store '" + config.store() + "'", stores().survivesProcess());
+        } else {
+            requirePersistent("storage '" + config.storage() + "'", storage().survivesProcess());
+            requireNewName();
         }
-        if (!storage().survivesProcess()) {
+    }
+
+    private boolean isStandalone() {
+        return config.mode() == DeploymentMode.STANDALONE;
+    }
+
+    private static void requirePersistent(String part, boolean survivesProcess) {
+        if (!survivesProcess) {
             throw new IllegalArgumentException(
-                    "storage '%s' keeps nothing, so a restored state would be lost"
-                            .formatted(config.storage()));
+                    part + " keeps nothing, so a restored state would be lost");
         }
+    }
+
+    private void requireNewName() {
         if (config.cluster().name().equals(backup.header().getCluster())) {
             throw new IllegalArgumentException(
                     "the backup is of a cluster that is also called '"
@@ -87,7 +104,12 @@ public final class Restoration {
     /** Whether a restore into a node's data directory was started and not completed. */
     public static boolean isUnfinished(Path directory) {
         return Files.exists(directory.resolve(STAGING))
-                && !Files.exists(directory.resolve(NodeConfig.CONSENSUS_FOLDER));
+                && !Files.exists(directory.resolve(NodeConfig.CONSENSUS_FOLDER))
+                && !Files.exists(directory.resolve(NodeConfig.STORE_FOLDER));
+    }
+
+    private KvStoreProvider stores() {
+        return KvStoreProvider.all().named(config.store());
     }
 
     private StorageProvider storage() {
@@ -165,31 +187,30 @@ public final class Restoration {
         if (!isEmpty()) {
             throw notEmpty();
         }
-        EngineProvider engine = Providers.engines().named(config.engine());
-        Beginning beginning =
-                engine.beginning(
-                        backup.header().getPosition(),
-                        Membership.initial(config.members()),
-                        Settings.of(engine, config.settingsOf(Part.ENGINE)));
         boolean isNew = !Files.exists(target);
         requireNoDanglingLink();
         String busy = "another restore into " + target + " is in progress";
-        Folders.locked(staging, busy, () -> stageAndPublish(beginning, isNew, progress));
+        Folders.locked(staging, busy, () -> stageAndPublish(isNew, progress));
         removeStaging();
     }
 
     /**
-     * Writes the node's storage in the staging folder, moves it into the data directory, and
-     * returns its final path. After a failure, deletes what this restore has created.
+     * Writes the node's storage, or a standalone node's store, in the staging folder, moves it into
+     * the data directory, and returns its final path. After a failure, deletes what this restore
+     * has created.
      */
-    private Path stageAndPublish(Beginning beginning, boolean isNew, LongConsumer progress)
-            throws IOException {
+    private Path stageAndPublish(boolean isNew, LongConsumer progress) throws IOException {
         Path node = staging.resolve("node");
         Folders.remove(node);
-        Path staged = node.resolve(NodeConfig.CONSENSUS_FOLDER);
-        Path published = target.resolve(NodeConfig.CONSENSUS_FOLDER);
+        String name = isStandalone() ? NodeConfig.STORE_FOLDER : NodeConfig.CONSENSUS_FOLDER;
+        Path staged = node.resolve(name);
+        Path published = target.resolve(name);
         try {
-            write(staged, beginning, progress);
+            if (isStandalone()) {
+                writeStore(staged, progress);
+            } else {
+                writeStorage(staged, progress);
+            }
             if (Files.exists(published)) {
                 throw notEmpty();
             }
@@ -230,8 +251,14 @@ public final class Restoration {
     }
 
     /** Writes the engine's first log records, and the {@link RestoredState} as a snapshot. */
-    private void write(Path directory, Beginning beginning, LongConsumer progress)
-            throws IOException {
+    private void writeStorage(Path directory, LongConsumer progress) throws IOException {
+        long position = backup.header().getPosition();
+        EngineProvider engine = Providers.engines().named(config.engine());
+        Beginning beginning =
+                engine.beginning(
+                        position,
+                        Membership.initial(config.members()),
+                        Settings.of(engine, config.settingsOf(Part.ENGINE)));
         Settings settings = Settings.of(storage(), config.settingsOf(Part.STORAGE));
         StorageContext context =
                 new StorageContext(
@@ -244,13 +271,34 @@ public final class Restoration {
             }
             failure.check();
             SnapshotStore snapshots = opened.snapshots(Node.GROUP);
-            long position = backup.header().getPosition();
             try (SnapshotStore.Draft draft =
-                            snapshots.create(position, beginning.snapshotHeader());
-                    InputStream state = backup.state(progress)) {
-                RestoredState.write(position, state, draft.out());
+                    snapshots.create(position, beginning.snapshotHeader())) {
+                writeState(draft.out(), progress);
                 draft.publish();
             }
+        }
+    }
+
+    /** Loads the {@link RestoredState} into a new store, since a standalone node has no log. */
+    private void writeStore(Path directory, LongConsumer progress) throws IOException {
+        DurableFiles.createDirectories(directory);
+        Path file = directory.resolveSibling("state");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            writeState(out, progress);
+        }
+        Settings settings = Settings.of(stores(), config.settingsOf(Part.STORE));
+        try (KvStore store =
+                        stores().open(
+                                        new KvStoreContext(
+                                                directory, config.kvLimits(), true, settings));
+                InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            store.restore(backup.header().getPosition(), in);
+        }
+    }
+
+    private void writeState(OutputStream out, LongConsumer progress) throws IOException {
+        try (InputStream saved = backup.state(progress)) {
+            RestoredState.write(backup.header().getPosition(), saved, out);
         }
     }
 

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = {
-            "Creates the data directories of a new cluster from a backup.",
+            "Creates the data directories of a new cluster, or a standalone node, from a backup.",
             "No node of the new cluster may run meanwhile. If they are on several machines, do it"
                     + " for EVERY node, from the same file, before any of them is started: nodes"
                     + " without it could begin with an empty state. Engine, transport and store may differ from those of the saved"
@@ -89,7 +89,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
             restorations.get(0).run(done -> writing.update(done, total, ""));
         }
         writing.end(total, total);
-        print(backup.header(), nodes, nodes.size() == given.members().size());
+        print(backup.header(), nodes, nodes.size() >= given.members().size());
         return ExitCode.DONE;
     }
 
@@ -127,6 +127,10 @@ final class ClusterRestoreCommand extends ClusterCommand {
     private List<NodeConfig> nodes(Config given) {
         if (node != null) {
             return List.of(ConfigFiles.nodeConfig(given, number(given, node)));
+        }
+        if (given.members().isEmpty()) {
+            throw new UsageException(
+                    "the config lists no members: name a standalone node by --node N");
         }
         for (Config.MemberConfig member : given.members()) {
             Optional<HostPort> address = HostPort.findLenient(member.address());

@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
             "Writes a backup from the files of stopped nodes, after a quorum is lost for good.",
             "It holds their newest state, and all later writes in their logs. Copy the folders of"
                     + " all surviving nodes into one server.data_dir to use them together. Their"
-                    + " files do not change. Writes may be lost, so this command asks first."
+                    + " files do not change. Writes may be lost, so this command asks first.",
+            "It also turns the folder of a standalone node, or a copy of it, into a backup."
         },
         footer = {
             "  quorate cluster salvage last.backup --config quorate.toml",
@@ -63,12 +64,14 @@ final class ClusterSalvageCommand extends ClusterCommand {
     public Integer call() throws IOException {
         List<NodeConfig> survivors =
                 survivors(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err()));
-        consent.require(
-                "This saves what is left of cluster %s in %s, for a new cluster."
-                        .formatted(
-                                survivors.get(0).cluster(),
-                                survivors.stream().map(NodeConfig::dataDirectory).toList()),
-                err());
+        if (survivors.get(0).mode() == DeploymentMode.REPLICATED) {
+            consent.require(
+                    "This saves what is left of cluster %s in %s, for a new cluster."
+                            .formatted(
+                                    survivors.get(0).cluster(),
+                                    survivors.stream().map(NodeConfig::dataDirectory).toList()),
+                    err());
+        }
         Salvage salvage = Salvage.into(file, survivors, text -> err().println("warning: " + text));
         report(
                 ClusterBackupCommand.json(file, salvage.header())
@@ -94,11 +97,15 @@ final class ClusterSalvageCommand extends ClusterCommand {
                                                 .map(config.numbers()::node)
                                                 .distinct()
                                                 .toList());
+        if (ids.isEmpty()) {
+            throw new UsageException(
+                    "the config lists no members: name a standalone node by --node N");
+        }
         List<NodeConfig> found = new ArrayList<>();
         for (NodeId id : ids) {
             NodeConfig node = ConfigFiles.nodeConfig(config, id);
-            if (node.mode() != DeploymentMode.REPLICATED) {
-                throw new UsageException("a standalone node has no quorum to lose");
+            if (node.mode() == DeploymentMode.STANDALONE && ids.size() > 1) {
+                throw new UsageException("standalone nodes share no data: name one by --node N");
             } else if (!new NodeFolder(node.dataDirectory()).isEmpty()) {
                 found.add(node);
             } else if (!nodes.isEmpty()) {

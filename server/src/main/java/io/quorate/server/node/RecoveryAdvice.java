@@ -191,6 +191,7 @@ public final class RecoveryAdvice {
         return config.mode() == DeploymentMode.STANDALONE
                 ? "no other node has its data: stop it, and put back the last copy of "
                         + config.dataDirectory()
+                        + " by 'quorate cluster salvage' and 'restore', so that no version is given out twice"
                 : "no other node has its data; to begin a new cluster with the last backup, run:"
                         + " quorate cluster restore FILE --config NEW.toml --node "
                         + config.self();

@@ -16,6 +16,7 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.Survivors;
+import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest state in the files of stopped nodes, for a cluster that has lost its quorum: the
@@ -60,6 +62,9 @@ public record SalvagedState(
      */
     public static SalvagedState of(
             List<NodeConfig> configs, Path scratch, Consumer<String> warnings) throws IOException {
+        if (configs.get(0).mode() == DeploymentMode.STANDALONE) {
+            return ofStandalone(configs.get(0), scratch.resolve("state"));
+        }
         Map<NodeId, StoredGroup> logs = new TreeMap<>();
         try {
             for (NodeConfig config : configs) {
@@ -85,6 +90,25 @@ public record SalvagedState(
         } finally {
             logs.values().forEach(StoredGroup::close);
         }
+    }
+
+    /** A standalone node has no log, so its store is all that it has. */
+    private static SalvagedState ofStandalone(NodeConfig config, Path file) throws IOException {
+        try (KvStore store = openStore(config)) {
+            if (store == null || store.appliedPosition() == 0) {
+                throw new IllegalStateException(config.dataDirectory() + " holds no data");
+            }
+            long position = write(store.view(), file);
+            return new SalvagedState(
+                    file, position, position, config.engine(), List.of(config.self()));
+        }
+    }
+
+    /** Opens a node's store without changing it; null if it has none. */
+    private static @Nullable KvStore openStore(NodeConfig config) {
+        return stores(config)
+                .openForTrial(storeContext(config, config.dataDirectory()))
+                .orElse(null);
     }
 
     private static Optional<StoredGroup> openLog(
@@ -187,10 +211,7 @@ public record SalvagedState(
             return false;
         }
         long position = 0;
-        try (KvStore store =
-                stores(config)
-                        .openForTrial(storeContext(config, config.dataDirectory()))
-                        .orElse(null)) {
+        try (KvStore store = openStore(config)) {
             if (store == null) {
                 return false;
             }
