@@ -111,7 +111,11 @@ record ReplicaAssembly(
         listeners.forEach(created::addListener);
         created.start();
         sessions.start(created);
-        gate.ifPresent(found -> found.guard(created, why -> stop(why, sessions, created)));
+        gate.ifPresent(
+                found ->
+                        found.guard(
+                                () -> created.status().membership(),
+                                why -> stop(why, sessions, created)));
         connected.start();
         repair.ifPresent(found -> parts.add(found.scrub(created, connected, sessions)));
         return new Replica(created, sessions, connected, stateMachine, parts);

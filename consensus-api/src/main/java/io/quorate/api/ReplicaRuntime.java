@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,11 +86,12 @@ public interface ReplicaRuntime {
         Membership initialMembers();
 
         /**
-         * Sets the engine whose members the gate follows. Call it before the gate is started.
+         * Connects the gate to the node's engine. Call it before the gate is started.
          *
+         * @param members returns the engine's present membership
          * @param failed is called if the node must stop: it has lost its data, or its disk fails
          */
-        void guard(ConsensusEngine engine, Consumer<ConsensusError> failed);
+        void guard(Supplier<Membership> members, Consumer<ConsensusError> failed);
 
         /** As {@link Replica#found}. */
         void found();

@@ -105,9 +105,23 @@ final class ReplicaGroup implements AutoCloseable {
         }
     }
 
+    /** Starts a replica with its own list of members. */
+    void startListing(int id, List<Member> listed) {
+        journals.put(id, new Journal());
+        start(id, journal(id), listed);
+    }
+
+    List<Member> members() {
+        return members;
+    }
+
     void start(int id, StateMachine state) {
+        start(id, state, members);
+    }
+
+    private void start(int id, StateMachine state, List<Member> listed) {
         ReplicaBuilder builder =
-                Replica.builder(NodeId.of(id), members, folder(id), state)
+                Replica.builder(NodeId.of(id), listed, folder(id), state)
                         .engine(engine)
                         .transport(transport)
                         .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(60)));

@@ -109,7 +109,7 @@ final class Bootstrap {
         for (Hello hello : answers) {
             History history = historyOf(hello);
             if (((Belongs) hello.standing()).listsReceiver()
-                    && !hasLostData(history)
+                    && !isAccused(history, founded)
                     && !hasOtherBeginning(history)) {
                 store.save(
                         store.record()
@@ -148,6 +148,14 @@ final class Bootstrap {
 
     private static History historyOf(Hello hello) {
         return ((Belongs) hello.standing()).history();
+    }
+
+    /** Whether any node of this history knows this node by another storage. */
+    private boolean isAccused(History history, List<Hello> founded) {
+        return founded.stream()
+                .map(Bootstrap::historyOf)
+                .filter(history::isSameAs)
+                .anyMatch(this::hasLostData);
     }
 
     private boolean hasLostData(History history) {

@@ -45,7 +45,7 @@ final class Contact {
 
     private long heardNanos;
     private OptionalLong unknownSince = OptionalLong.empty();
-    private OptionalLong sentNanos = OptionalLong.empty();
+    private OptionalLong askedNanos = OptionalLong.empty();
     private OptionalLong guestSince = OptionalLong.empty();
     private boolean owesReply;
 
@@ -115,11 +115,7 @@ final class Contact {
     void judge(HistoryStore store, boolean wasAdded, Passes passes) {
         History own = store.history().orElseThrow();
         if (hello != null) {
-            // Until this node has stored what the peer knows, it could forget a conflict.
-            boolean isSame =
-                    history()
-                            .filter(theirs -> own.isSameAs(theirs) && knowsAllOf(own, theirs))
-                            .isPresent();
+            boolean isSame = history().filter(theirs -> cannotConflict(own, theirs)).isPresent();
             if (isSame && hello.standing() instanceof Belongs belongs) {
                 // Misled nodes could elect each other. A node whose log has added one will not.
                 isAdmitted = !belongs.isMisled() || wasAdded;
@@ -140,6 +136,17 @@ final class Contact {
         }
     }
 
+    /**
+     * Whether both sides have stored what the other knows. Until then, either may know a founder by
+     * another storage, or learn of one. Inherited histories never conflict, so that an upgrade
+     * interrupts nothing.
+     */
+    private static boolean cannotConflict(History own, History theirs) {
+        return own.isSameAs(theirs)
+                && knowsAllOf(own, theirs)
+                && (own.origin() == History.Origin.INHERITED || knowsAllOf(theirs, own));
+    }
+
     private static boolean knowsAllOf(History one, History other) {
         return one.mergedWith(other).equals(one);
     }
@@ -151,7 +158,7 @@ final class Contact {
                 || (admitted == null && store.incarnationsOf(node).isEmpty());
     }
 
-    /** Whether both sides know all that they need of each other, so that no hello is due. */
+    /** Whether both sides know all that they need of each other. */
     boolean isSettled(HistoryStore store) {
         if (!isAdmitted || isInDoubt) {
             return false;
@@ -161,17 +168,29 @@ final class Contact {
                         && knowsAllOf(history().orElseThrow(), store.history().orElseThrow()));
     }
 
-    /** Whether to send a hello now. If so, it counts as sent. */
-    boolean takeHelloDue(boolean asks, long intervalNanos, long now) {
-        boolean isDue =
-                owesReply
-                        || (asks
-                                && (sentNanos.isEmpty()
-                                        || now - sentNanos.getAsLong() >= intervalNanos));
+    /** Whether the peer was admitted as an older build, which drops hellos. */
+    boolean isOlderBuild() {
+        return hello == null && isAdmitted && !isInDoubt;
+    }
+
+    /** Makes the next request due at once. */
+    void hurry() {
+        askedNanos = OptionalLong.empty();
+    }
+
+    /** Whether to ask the peer for a hello now. If so, it counts as asked. */
+    boolean takeRequestDue(long intervalNanos, long now) {
+        boolean isDue = askedNanos.isEmpty() || now - askedNanos.getAsLong() >= intervalNanos;
         if (isDue) {
-            owesReply = false;
-            sentNanos = OptionalLong.of(now);
+            askedNanos = OptionalLong.of(now);
         }
+        return isDue;
+    }
+
+    /** Whether the peer waits for a hello. If so, it counts as answered. */
+    boolean takeReplyDue() {
+        boolean isDue = owesReply;
+        owesReply = false;
         return isDue;
     }
 

@@ -95,6 +95,11 @@ record History(
         return !known.isEmpty() && !known.contains(storage.incarnation());
     }
 
+    /** Whether a node of this history may have this ID, now or before a merge. */
+    boolean hasId(String text) {
+        return storages.stream().anyMatch(storage -> storage.incarnation().toString().equals(text));
+    }
+
     List<UUID> incarnationsOf(NodeId node) {
         return storages.stream()
                 .filter(storage -> storage.node().equals(node))

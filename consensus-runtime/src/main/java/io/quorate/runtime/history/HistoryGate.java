@@ -2,7 +2,6 @@ package io.quorate.runtime.history;
 
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Envelope;
@@ -141,13 +140,8 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     }
 
     @Override
-    public void guard(ConsensusEngine engine, Consumer<ConsensusError> failed) {
-        membership = () -> engine.status().membership();
-        onFailure(failed);
-    }
-
-    /** Sets the callback of {@link #guard}, for a node that has no single engine. */
-    public void onFailure(Consumer<ConsensusError> failed) {
+    public void guard(Supplier<Membership> members, Consumer<ConsensusError> failed) {
+        membership = members;
         onFailure = failed;
     }
 
@@ -164,13 +158,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     }
 
     /**
-     * Whether {@code id}, from a peer's {@link #status}, names this node's history. While nodes
-     * that founded or upgraded at the same time have yet to meet, it has more than one ID.
+     * Whether this node has a history, and {@code id}, from a peer's {@link #status}, does not name
+     * it. Nodes that founded or upgraded at the same time have different IDs until they meet.
      */
-    public boolean hasHistory(String id) {
-        return store.history().stream()
-                .flatMap(history -> history.storages().stream())
-                .anyMatch(storage -> storage.incarnation().toString().equals(id));
+    public boolean isOther(String id) {
+        return store.history().filter(history -> !history.hasId(id)).isPresent();
     }
 
     // ---- receiving ----

@@ -20,12 +20,10 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Exchanges hellos with the peers until both sides know each other's history, and grants a pass to
- * those with the same one. It is silent from then on. Used on one lane, which it blocks while it
- * writes.
+ * Exchanges hellos with the peers, and grants a pass to those with the same history. Used on one
+ * lane, which it blocks while it writes.
  *
- * <p>Invariant: a peer gets a pass only after this node has durably stored all that the peer has
- * told it about their history.
+ * <p>Invariant: a peer has a pass only while the two have durably stored the same founders.
  */
 final class HistoryHandshake {
 
@@ -34,6 +32,9 @@ final class HistoryHandshake {
 
     private static final long EAGER_NANOS = TimeUnit.SECONDS.toNanos(4);
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The interval when all is known. A peer that does not list this node cannot ask for news. */
+    private static final long SETTLED_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final ClusterId cluster;
     private final HistoryStore store;
@@ -103,6 +104,7 @@ final class HistoryHandshake {
         }
         if (!store.record().equals(before)) {
             onChange(now);
+            contacts.values().forEach(Contact::hurry);
         }
         if (store.history().isPresent()) {
             contacts.forEach(
@@ -159,16 +161,22 @@ final class HistoryHandshake {
     long send(Membership current, List<NodeId> peers, long now) {
         long interval = now - changedNanos < EAGER_NANOS ? EAGER_INTERVAL_NANOS : INTERVAL_NANOS;
         peers.forEach(this::contact);
-        boolean isSettled = true;
+        boolean areSettled = true;
         for (Map.Entry<NodeId, Contact> each : contacts.entrySet()) {
             Contact contact = each.getValue();
-            boolean asks = peers.contains(each.getKey()) && !contact.isSettled(store);
-            isSettled &= !asks;
-            if (contact.takeHelloDue(asks, interval, now)) {
+            boolean isAsked = peers.contains(each.getKey()) && !contact.isOlderBuild();
+            boolean isSettled = contact.isSettled(store);
+            areSettled &= !isAsked || isSettled;
+            // A mere reply wants none, or two nodes that refuse each other would never rest.
+            boolean asks =
+                    isAsked
+                            && contact.takeRequestDue(
+                                    isSettled ? SETTLED_INTERVAL_NANOS : interval, now);
+            if (contact.takeReplyDue() || asks) {
                 send(each.getKey(), hello(each.getKey(), asks, current));
             }
         }
-        return isSettled ? INTERVAL_NANOS : interval;
+        return areSettled ? INTERVAL_NANOS : interval;
     }
 
     private Hello hello(NodeId to, boolean asks, Membership current) {

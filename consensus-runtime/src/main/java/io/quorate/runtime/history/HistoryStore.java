@@ -131,6 +131,11 @@ public final class HistoryStore {
         return all;
     }
 
+    /** The ID of the history in a storage; empty if it has none. */
+    public static Optional<String> idIn(Storage storage) {
+        return HistoryRecord.read(storage::note).history().map(history -> history.id().toString());
+    }
+
     /** Whether two storages belong to different histories. False if either has none. */
     public static boolean areApart(Storage one, Storage other) {
         Optional<History> first = HistoryRecord.read(one::note).history();

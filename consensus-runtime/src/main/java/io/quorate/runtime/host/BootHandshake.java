@@ -71,7 +71,7 @@ final class BootHandshake implements PeerGate {
     private final Lanes lanes;
     private final Counters counters;
     private final Supervisor loop;
-    private final Consumer<String> operator;
+    private final BootWarnings warnings;
 
     private KnownBoots boots = new KnownBoots();
     private Boot self = new Boot(NO_BOOT, 0, NO_BOOT, 0);
@@ -106,8 +106,6 @@ final class BootHandshake implements PeerGate {
      */
     private int initialSize;
 
-    private volatile @Nullable String peerDataLoss;
-
     /**
      * @param operator receives messages for the operator, on the loop lane
      */
@@ -121,7 +119,7 @@ final class BootHandshake implements PeerGate {
         this.lanes = lanes;
         this.counters = counters;
         this.loop = loop;
-        this.operator = operator;
+        this.warnings = new BootWarnings(context.self(), operator);
         Membership initial = context.initialMembers();
         // After an engine change, count only voters: the voters alone decided the change, so the
         // new engine must be able to start without the learners too.
@@ -278,6 +276,7 @@ final class BootHandshake implements PeerGate {
         if (known.opening().equals(self.opening())) {
             if (knownTo.add(from)) {
                 counters.add(Count.INTRODUCTIONS);
+                warnings.acknowledgedBy(from);
             }
             checkEstablished();
             if (isDirty && !isSaving) {
@@ -295,6 +294,8 @@ final class BootHandshake implements PeerGate {
             introduce(from, known.opening());
         } else if (isRecordedBoot(from, presented)) {
             stopAsLost(from, known);
+        } else {
+            warnings.disputed(from);
         }
     }
 
@@ -386,27 +387,17 @@ final class BootHandshake implements PeerGate {
     /** Reports to the operator that a peer has stopped because it lost data. */
     private void onDataLost(NodeId from, Introduction introduction) {
         Boot known = boots.known(from);
-        if (known == null || !known.opening().equals(introduction.continued())) {
-            return;
-        }
-        String message =
-                new ConsensusError.Amnesia(
-                                from,
-                                context.self(),
-                                known.toString(),
-                                introduction.boot().toString())
-                        .message();
-        if (!message.equals(peerDataLoss)) {
-            peerDataLoss = message;
-            LOG.warn("node {}: {}", context.self(), message);
-            operator.accept(message);
+        if (known != null && known.opening().equals(introduction.continued())) {
+            warnings.lostData(from, known, introduction.boot());
         }
     }
 
-    /** The message about the last peer that has lost data; null if none has. */
+    /**
+     * The last warning about a peer that has lost data, or runs on a copy; null if there is none.
+     */
     @Override
     public @Nullable String peerDataLoss() {
-        return peerDataLoss;
+        return warnings.last();
     }
 
     private void ack(NodeId to, Boot known) {

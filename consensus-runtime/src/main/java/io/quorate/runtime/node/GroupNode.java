@@ -90,7 +90,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         () -> plan.balancesLeaders() && !settings.hasPriority(),
                         this::fail);
         this.repair = new SharedRepair(node, open::get, this::fail);
-        gate.onFailure(this::fail);
+        gate.guard(gate::initialMembers, this::fail);
     }
 
     /**

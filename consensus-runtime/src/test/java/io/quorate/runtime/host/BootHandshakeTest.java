@@ -278,6 +278,30 @@ class BootHandshakeTest {
     }
 
     @Test
+    void aCopyOfAPeerIsNotHeardAndItsVerdictDoesNotCount() {
+        try (Rig rig = unknown()) {
+            rig.isKnown();
+            introduces(rig, theirs(1, FIRST, 5), NO_BOOT);
+            rig.lanes.runAll();
+            Bytes question = Bytes.utf8("question");
+            Bytes verdict = HostMessages.ack(new IntroductionAck(Rig.OPENING, mine(2, SECOND, 0)));
+
+            rig.arrives(Rig.TWO, HostMessages.MESSAGE, question, BootTokens.of(SECOND));
+            rig.arrives(Rig.TWO, HostMessages.INTRODUCTION_ACK, verdict, BootTokens.of(SECOND));
+            rig.lanes.runAll();
+            assertThat(rig.sent).isEmpty();
+            assertThat(rig.engine.explain()).contains("a copy of this cluster");
+
+            rig.arrives(Rig.TWO, HostMessages.MESSAGE, question, BootTokens.of(FIRST));
+            rig.lanes.runAll();
+            assertThat(rig.messages()).containsExactly("2:answer");
+            rig.arrives(Rig.TWO, HostMessages.INTRODUCTION_ACK, verdict, BootTokens.of(FIRST));
+            rig.lanes.runAll();
+            assertAmnesia(rig, SECOND.toString());
+        }
+    }
+
+    @Test
     void aPeerThatHasForgottenIsNamedInTheExplanation() {
         try (Rig rig = Rig.started()) {
             introduces(rig, theirs(1, FIRST, 5), NO_BOOT);

@@ -154,11 +154,16 @@ final class Rig implements AutoCloseable {
 
     /** An envelope arrives. */
     void arrives(NodeId from, int kind, Bytes payload) {
+        arrives(from, kind, payload, null);
+    }
+
+    void arrives(NodeId from, int kind, Bytes payload, @Nullable UUID presented) {
         if (arrivals == null) {
             throw new IllegalStateException("does not listen");
         }
         Channel channel = kind == HostMessages.MESSAGE ? Channel.MESSAGES : Channel.BULK;
-        arrivals.onEnvelope(channel, new Envelope(CLUSTER, 0, 0, from, self, kind, payload));
+        arrivals.onEnvelope(
+                channel, new Envelope(CLUSTER, 0, 0, from, self, kind, payload), presented);
     }
 
     /** The messages sent so far, as text. */

@@ -98,7 +98,7 @@ final class GroupFactory {
                                 Objects.hash(stored.storage().incarnation(), System.nanoTime())),
                         first,
                         engines);
-        transport.guard(engine, engine::stopFor);
+        transport.guard(() -> engine.status().membership(), engine::stopFor);
         return engine;
     }
 

@@ -1,0 +1,181 @@
+package io.quorate.runtime.history;
+
+import static io.quorate.api.FoundingRule.MAJORITY;
+import static io.quorate.runtime.history.GateRig.voters;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Envelope;
+import io.quorate.api.HistoryStatus.Kind;
+import io.quorate.api.NodeId;
+import io.quorate.api.Storage;
+import io.quorate.runtime.history.GateRig.Node;
+import io.quorate.runtime.support.Fields;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Storages and peers of 0.3.0, whose bytes are written here as that release writes them. */
+class OlderBuildsTest {
+    private static final NodeId ONE = NodeId.of(1);
+    private static final NodeId TWO = NodeId.of(2);
+    private static final Envelope FROM_TWO = GateRig.message(TWO, ONE);
+    private static final Duration MOMENT = Duration.ofMillis(100);
+
+    private GateRig rig;
+
+    @BeforeEach
+    void create(@TempDir Path folder) {
+        rig = new GateRig(folder);
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private UUID incarnation(String name) {
+        try (Storage storage = rig.open(name)) {
+            return storage.incarnation();
+        }
+    }
+
+    /** Gives a node the record of a boot handshake that has met these peers. */
+    private void hasMet(String name, String... peers) {
+        Bytes note =
+                Fields.write(
+                        out -> {
+                            out.write(new byte[] {1, 1});
+                            out.writeLong(0);
+                            out.write(new byte[8]);
+                            out.writeInt(peers.length);
+                            for (String peer : peers) {
+                                out.writeInt(Integer.parseInt(peer.substring(1)));
+                                writeBoot(out, incarnation(peer), 1, 5);
+                            }
+                        });
+        try (Storage storage = rig.open(name)) {
+            storage.putNote(0, note);
+        }
+    }
+
+    private static void writeBoot(DataOutputStream out, UUID incarnation, long number, long lsn)
+            throws IOException {
+        Fields.uuid(out, incarnation);
+        out.writeLong(number);
+        Fields.uuid(out, new UUID(1, 1));
+        out.writeLong(lsn);
+    }
+
+    private static Envelope introduction(UUID incarnation, long number, long lsn) {
+        Bytes payload =
+                Fields.write(
+                        out -> {
+                            writeBoot(out, incarnation, number, lsn);
+                            out.write(new byte[16]);
+                        });
+        return new Envelope(GateRig.CLUSTER, 0, 0, TWO, ONE, 6, payload);
+    }
+
+    /** Whether the envelope passes when its sender repeats it. */
+    private boolean passes(Node node, Envelope envelope, UUID incarnation) {
+        node.receives(envelope, incarnation);
+        rig.pass(MOMENT);
+        return node.receives(envelope, incarnation);
+    }
+
+    private Node upgradedFirst() {
+        hasMet("a1", "a2", "a3");
+        return rig.start("a1", MAJORITY, voters("a", 1, 2, 3));
+    }
+
+    @Test
+    void anUpgradedNodeHasAHistoryAtOnceAndAdmitsItsOldPeers() {
+        Node node = upgradedFirst();
+
+        assertThat(node.id()).isPresent();
+        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isTrue();
+        assertThat(node.logged).isEmpty();
+    }
+
+    @Test
+    void anOlderStrangerNeitherGivesNorGetsAVerdict() {
+        Node node = upgradedFirst();
+        UUID stranger = incarnation("b2");
+
+        assertThat(passes(node, FROM_TWO, stranger)).isFalse();
+        assertThat(passes(node, introduction(stranger, 3, 40), stranger)).isFalse();
+        assertThat(node.problems()).containsExactly(Kind.DATA_LOST);
+        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isTrue();
+        assertThat(node.problems()).isEmpty();
+    }
+
+    @Test
+    void aWipedOlderPeerGetsItsVerdictAndItsReplacementIsAdmitted() {
+        Node node = upgradedFirst();
+        UUID wiped = incarnation("b2");
+        assertThat(passes(node, introduction(wiped, 1, 0), wiped)).isTrue();
+        assertThat(passes(node, FROM_TWO, wiped)).isFalse();
+
+        UUID replacement = incarnation("c2");
+        assertThat(passes(node, introduction(replacement, (9 << 20) + 1, 2), replacement)).isTrue();
+        assertThat(passes(node, FROM_TWO, replacement)).isTrue();
+    }
+
+    @Test
+    void nodesThatKnowDifferentStoragesOfAReplacedPeerGetOneHistory() {
+        hasMet("a1", "a2", "a3");
+        hasMet("a2", "a1", "b3");
+        rig.start(MAJORITY, "a1", "a2");
+
+        assertThat(rig.passes("a1", "a2")).isTrue();
+        assertThat(rig.node("a1").id()).isEqualTo(rig.node("a2").id());
+    }
+
+    @Test
+    void historiesThatSplitBeforeTheUpgradeStayApart() {
+        hasMet("a1", "b2");
+        hasMet("a3", "a2");
+        rig.start(MAJORITY, "a1", "a3");
+
+        assertThat(rig.passes("a1", "a3")).isFalse();
+    }
+
+    @Test
+    void aNewNodeJoinsOlderPeersAndSharesTheirHistoryAfterTheirUpgrade() {
+        Node node = rig.start("a1", MAJORITY, voters("a", 1, 2, 3));
+        node.receives(FROM_TWO, incarnation("a2"));
+        rig.pass(Duration.ofSeconds(2));
+        assertThat(node.receives(FROM_TWO, incarnation("a2"))).isTrue();
+
+        hasMet("a3", "a2");
+        rig.start(MAJORITY, "a3");
+        assertThat(rig.passes("a3", "a1")).isTrue();
+    }
+
+    @Test
+    void anOlderPeerIsRecognizedByItsSilenceIfTheTransportDoesNotTell() {
+        rig.tellsSender = false;
+        Node node = upgradedFirst();
+        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isFalse();
+
+        rig.pass(Duration.ofSeconds(3));
+        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isTrue();
+    }
+
+    @Test
+    void aSoleNodeDoesNotUpgradeToALongerList() {
+        hasMet("a1");
+        assertThatThrownBy(() -> rig.start("a1", MAJORITY, voters("a", 1, 2, 3)))
+                .hasMessageContaining("start it once with only itself");
+
+        assertThat(rig.start("a1", MAJORITY, voters("a", 1)).id()).isPresent();
+    }
+}

@@ -1,0 +1,133 @@
+package io.quorate.it;
+
+import static io.quorate.it.EtcdCluster.await;
+import static io.quorate.it.NodeCluster.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.FoundingRule;
+import io.quorate.api.HistoryStatus;
+import io.quorate.api.HistoryStatus.Kind;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.Replica;
+import io.quorate.cli.local.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Mistakes with the lists and folders of an application's replicas lose no command. */
+@Timeout(180)
+class HistoryTest {
+
+    @TempDir private Path folder;
+
+    private static void awaitProblem(Supplier<HistoryStatus> status, Kind kind) {
+        await(() -> status.get().problems().stream().anyMatch(problem -> problem.kind() == kind));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, grpc", "paxos, thrift"})
+    void aLongerListLosesNothingAndTheNamedCallGrowsTheGroup(String engine, String transport)
+            throws IOException {
+        try (ReplicaGroup group = new ReplicaGroup(folder, engine, transport, same -> same)) {
+            group.startListing(1, group.members().subList(0, 1));
+            join(group.at(1).submit("a"));
+            group.stop(1);
+            group.start(1, 2, 3);
+
+            assertThat(group.replica(1).history().problems())
+                    .singleElement()
+                    .satisfies(
+                            problem -> assertThat(problem.message()).contains("changeMembership"));
+            assertThat(group.commandsAt(1)).containsExactly("a");
+            awaitProblem(group.replica(3)::history, Kind.NOT_ADDED);
+
+            join(
+                    group.replica(1)
+                            .engine()
+                            .changeMembership(new MembershipChange(0, group.members(), false)));
+            join(group.at(3).submit("b"));
+            await(() -> group.replica(1).history().problems().isEmpty());
+            group.stop(1);
+            group.stop(2);
+            group.start(2);
+            assertThat(group.commandsAt(2)).containsExactly("a", "b");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, thrift", "paxos, grpc", "raft, inmemory"})
+    void aSecondHistoryLeavesTheFirstIntact(String engine, String transport) throws Exception {
+        try (ReplicaGroup group = new ReplicaGroup(folder, engine, transport, same -> same)) {
+            group.start(1, 2);
+            join(group.at(1).submit("alice"));
+            group.stop(1);
+            group.stop(2);
+            Path disk = Files.move(group.folder(2), folder.resolve("unmounted"));
+            group.start(2, 3);
+            join(group.at(3).submit("bob"));
+
+            group.start(1);
+            Replica first = group.replica(1);
+            awaitProblem(first::history, Kind.OTHER_HISTORY);
+            join(group.at(3).submit("carol"));
+            assertThatThrownBy(() -> first.awaitLeader(Duration.ZERO))
+                    .rootCause()
+                    .hasMessageContaining("belongs to the history");
+
+            group.stop(3);
+            group.stop(2);
+            Folders.remove(group.folder(2));
+            Files.move(disk, group.folder(2));
+            group.start(2);
+            assertThat(group.commandsAt(2)).containsExactly("alice");
+        }
+    }
+
+    @Test
+    void theRuleAllFoundsOnRequestAndAWipedReplicaStops() throws IOException {
+        try (ReplicaGroup group =
+                new ReplicaGroup(
+                        folder, "raft", "inmemory", all -> all.founding(FoundingRule.ALL))) {
+            group.start(1, 2);
+            awaitProblem(group.replica(1)::history, Kind.NOT_FOUNDED);
+            group.replica(1).found();
+            join(group.at(2).submit("a"));
+
+            group.stop(2);
+            Folders.remove(group.folder(2));
+            group.start(2);
+            await(() -> group.replica(2).engine().status().failure().isPresent());
+            assertThat(group.replica(2).failure()).containsInstanceOf(ConsensusError.Amnesia.class);
+        }
+    }
+
+    @Test
+    void nodesWithManyGroupsRefuseASecondHistory() throws IOException {
+        try (NodeCluster cluster = new NodeCluster(folder, 3, "inmemory", same -> same)) {
+            cluster.add(7, "raft", 1, 2, 3);
+            join(cluster.submit(1, 7, "alice"));
+            List.of(1, 2, 3).forEach(cluster::stop);
+            for (int id = 2; id <= 3; id++) {
+                Folders.remove(cluster.folder(id));
+                cluster.start(id).add(7, cluster.members(1, 2, 3), cluster.newJournal(id, 7));
+            }
+            join(cluster.submit(2, 7, "bob"));
+
+            cluster.reopen(1);
+            awaitProblem(cluster.node(1)::history, Kind.OTHER_HISTORY);
+            join(cluster.submit(3, 7, "carol"));
+            assertThat(cluster.node(1).status().failure()).isEmpty();
+            assertThat(cluster.replica(1, 7).engine().status().leader()).isEmpty();
+        }
+    }
+}
