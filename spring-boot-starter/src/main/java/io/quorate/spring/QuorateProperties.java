@@ -1,5 +1,6 @@
 package io.quorate.spring;
 
+import io.quorate.api.FoundingRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ record QuorateProperties(
         @DefaultValue List<String> members,
         @DefaultValue List<String> learners,
         @Nullable String cluster,
+        @DefaultValue("majority") FoundingRule founding,
         @Nullable String engine,
         @Nullable String transport,
         @Nullable String storage,

@@ -28,6 +28,7 @@ record ReplicaSetup(QuorateProperties properties) {
         List<Member> members = MemberProperties.parse(properties, transport);
         ReplicaBuilder builder =
                 Replica.builder(self(members), members, directory(), stateMachine)
+                        .founding(properties.founding())
                         .transport(transport.name(), transports.settings(transport.name()))
                         .limits(PropertyChecks.parsed("submit", this::submitLimits));
         String cluster = properties.cluster();

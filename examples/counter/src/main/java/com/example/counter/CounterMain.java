@@ -1,5 +1,6 @@
 package com.example.counter;
 
+import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
@@ -27,6 +28,7 @@ public final class CounterMain {
         Counter counter = new Counter();
         try (Replica replica =
                 Replica.builder(self, members, folder, counter)
+                        .founding(FoundingRule.ALL)
                         .engine("paxos")
                         .transport("thrift")
                         .start()) {
