@@ -42,6 +42,7 @@ configs:
     content: |
       [cluster]
       name = "compose"
+      founding = "all"
 
       [[cluster.members]]
       id = 1

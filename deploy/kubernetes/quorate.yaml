@@ -14,6 +14,7 @@ data:
   quorate.toml: |
     [cluster]
     name = "kubernetes"
+    founding = "all"
 
     [[cluster.members]]
     id = 1

@@ -491,6 +491,9 @@ struct StatusReply {
   70: string program_problem
   // The lasting problems that this node knows of, and that need a person.
   71: list<ConcernStatus> concerns
+  // The ID of the history that the node belongs to: the same on all nodes of a cluster, and new
+  // after a restore. Empty on a standalone node, and until the node has founded or joined a cluster.
+  80: string history
 }
 
 struct SetFaultRequest {

@@ -7,6 +7,7 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.status.ConcernKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,11 +25,17 @@ import org.jspecify.annotations.Nullable;
 final class ClusterStartup {
     private static final long POLL_MILLIS = 100;
 
+    /** How long nodes that are all connected may go on waiting to found the cluster. */
+    private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(5);
+
     private final LocalCluster cluster;
     private final Map<NodeId, ProcessHandle> running;
     private final TreeMap<NodeId, String> failed;
     private final TreeMap<NodeId, String> waiting = new TreeMap<>();
     private final Set<NodeId> notAdded = new TreeSet<>();
+
+    /** The nodes that wait to found the cluster, although they reach all that have not failed. */
+    private final Set<NodeId> unfounded = new TreeSet<>();
 
     /** The status with the highest decided position so far; null until a node has answered. */
     private @Nullable StatusReply newest;
@@ -54,6 +61,7 @@ final class ClusterStartup {
      */
     NodeId await(Duration timeout) throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
+        Deadline founding = Deadline.after(FOUNDING_TIMEOUT);
         TreeMap<NodeId, KvClient> clients = new TreeMap<>();
         try {
             cluster.endpoints().keySet().forEach(node -> clients.put(node, cluster.connect(node)));
@@ -67,6 +75,11 @@ final class ClusterStartup {
                             "too few voters are left for a leader; if their data is lost for good,"
                                     + " see 'quorate cluster recover --help'"
                                     + lines(failed));
+                }
+                if (unfounded.isEmpty() || unfounded.size() + failed.size() < clients.size()) {
+                    founding = Deadline.after(FOUNDING_TIMEOUT);
+                } else if (!founding.pause(0)) {
+                    throw new IllegalStateException("the cluster cannot begin" + lines(problems()));
                 }
                 if (!deadline.pause(POLL_MILLIS)) {
                     return leader.orElseThrow(() -> noLeader(timeout));
@@ -104,13 +117,17 @@ final class ClusterStartup {
         return notAdded;
     }
 
-    private IllegalStateException noLeader(Duration timeout) {
+    private Map<NodeId, String> problems() {
         TreeMap<NodeId, String> all = new TreeMap<>(waiting);
         all.putAll(failed);
+        return all;
+    }
+
+    private IllegalStateException noLeader(Duration timeout) {
         Path logs = cluster.folder().path().resolve("log");
         return new IllegalStateException(
                 "there is no leader after %s s; see the logs in %s%s"
-                        .formatted(timeout.toSeconds(), logs, lines(all)));
+                        .formatted(timeout.toSeconds(), logs, lines(problems())));
     }
 
     private static String lines(Map<NodeId, String> problems) {
@@ -124,6 +141,7 @@ final class ClusterStartup {
         TreeMap<NodeId, StatusReply> replies = new TreeMap<>();
         waiting.clear();
         notAdded.clear();
+        unfounded.clear();
         for (Map.Entry<NodeId, KvClient> client : clients.entrySet()) {
             NodeId node = client.getKey();
             status(node, client.getValue()).ifPresent(reply -> replies.put(node, reply));
@@ -136,6 +154,9 @@ final class ClusterStartup {
             NodeId node = NodeId.of(reply.getNode());
             if (newest == null || reply.getDecided() >= newest.getDecided()) {
                 newest = reply;
+            }
+            if (waitsToFound(reply)) {
+                unfounded.add(node);
             }
             if (leader.isPresent() && !isMember(node, leader.get())) {
                 notAdded.add(node);
@@ -155,6 +176,16 @@ final class ClusterStartup {
      */
     private static boolean isAcknowledged(StatusReply reply) {
         return reply.getLeading() || reply.getCountersOrDefault("introductions", 1) > 0;
+    }
+
+    private boolean waitsToFound(StatusReply reply) {
+        return reply.getLinksList().stream()
+                        .allMatch(
+                                link ->
+                                        link.getConnected()
+                                                || failed.containsKey(NodeId.of(link.getNode())))
+                && reply.getConcernsList().stream()
+                        .anyMatch(concern -> concern.getKind().equals(ConcernKind.FOUNDING.word()));
     }
 
     private static boolean isMember(NodeId node, StatusReply leader) {

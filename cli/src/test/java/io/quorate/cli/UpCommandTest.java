@@ -52,6 +52,16 @@ class UpCommandTest {
         // What a restore that was killed leaves.
         Path remains = Path.of(folder, "data", "node-3", ".restoring");
         Files.createDirectories(remains);
+        Cli first = Cli.run("up", "--dir", folder);
+        assertThat(first.exit()).isEqualTo(1);
+        assertThat(first.err())
+                .contains(
+                        "cannot begin",
+                        "waits for the nodes [3]",
+                        "quorate cluster found --node 1");
+        Cli found = Cli.run("cluster", "found", "--dir", folder, "--node", "1", "--json");
+        assertThat(found.exit()).as(found.err()).isZero();
+
         Cli up = Cli.run("up", "--dir", folder, "--json");
         assertThat(up.exit()).as(up.err()).isEqualTo(1);
         assertThat(up.err())

@@ -53,6 +53,7 @@ public final class ClusterCommandGroup extends JsonCommand implements Subcommand
                 .with("snapshot", ClusterSnapshotCommand.class)
                 .with("digest", ClusterDigestCommand.class)
                 .with("explain", ClusterExplainCommand.class)
+                .with("found", ClusterFoundCommand.class)
                 .with("backup", ClusterBackupCommand.class)
                 .with("restore", ClusterRestoreCommand.class)
                 .with("salvage", ClusterSalvageCommand.class)

@@ -80,7 +80,8 @@ public final class CallContext implements ServerInterceptor {
                         CallHeaders.isForwarded(headers),
                         Optional.ofNullable(Context.current().getDeadline())
                                 .map(deadline -> deadline.timeRemaining(TimeUnit.NANOSECONDS))
-                                .map(Duration::ofNanos));
+                                .map(Duration::ofNanos),
+                        CallHeaders.history(headers));
         return memory.guard(
                 Contexts.interceptCall(
                         Context.current().withValues(CALLER, caller, CONNECTION, connection),

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The headers of each call: a bearer token in {@code authorization}, and {@code quorate-forwarded}
  * if the node must not forward the call, because the sender is itself a forwarding node or follows
- * redirects to the leader.
+ * redirects to the leader. A node also names its history, in {@code quorate-history}.
  */
 final class CallHeaders {
 
@@ -19,6 +19,8 @@ final class CallHeaders {
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> FORWARDED =
             Metadata.Key.of("quorate-forwarded", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> HISTORY =
+            Metadata.Key.of("quorate-history", Metadata.ASCII_STRING_MARSHALLER);
 
     private CallHeaders() {}
 
@@ -30,6 +32,7 @@ final class CallHeaders {
         if (security.forwards()) {
             headers.put(FORWARDED, "1");
         }
+        security.history().ifPresent(id -> headers.put(HISTORY, id));
         return headers;
     }
 
@@ -48,5 +51,9 @@ final class CallHeaders {
 
     static boolean isForwarded(Metadata headers) {
         return headers.containsKey(FORWARDED);
+    }
+
+    static Optional<String> history(Metadata headers) {
+        return Optional.ofNullable(headers.get(HISTORY));
     }
 }

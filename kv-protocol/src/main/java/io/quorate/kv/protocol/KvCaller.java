@@ -17,13 +17,25 @@ import org.jspecify.annotations.Nullable;
  * @param forwarded whether the call must not be forwarded, because a node has already forwarded it,
  *     or because the client follows redirects to the leader itself
  * @param patience the call's timeout; empty if it has none
+ * @param history if the caller is a node, the ID of its history
  */
 public record KvCaller(
         Optional<InetAddress> address,
         Optional<CertificateNames> certificate,
         Optional<KvToken> token,
         boolean forwarded,
-        Optional<Duration> patience) {
+        Optional<Duration> patience,
+        Optional<String> history) {
+
+    /** Creates a caller that is not a node. */
+    public KvCaller(
+            Optional<InetAddress> address,
+            Optional<CertificateNames> certificate,
+            Optional<KvToken> token,
+            boolean forwarded,
+            Optional<Duration> patience) {
+        this(address, certificate, token, forwarded, patience, Optional.empty());
+    }
 
     /** Creates a caller whose call has no timeout. */
     public KvCaller(
@@ -51,11 +63,11 @@ public record KvCaller(
 
     /** Returns a copy with the token of one call. */
     public KvCaller withToken(Optional<KvToken> newToken) {
-        return new KvCaller(address, certificate, newToken, forwarded, patience);
+        return new KvCaller(address, certificate, newToken, forwarded, patience, history);
     }
 
     /** Returns a copy with this timeout. */
     public KvCaller waiting(Duration time) {
-        return new KvCaller(address, certificate, token, forwarded, Optional.of(time));
+        return new KvCaller(address, certificate, token, forwarded, Optional.of(time), history);
     }
 }

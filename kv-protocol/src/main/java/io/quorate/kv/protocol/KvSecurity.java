@@ -12,27 +12,44 @@ import java.util.Optional;
  *     the network path can read it
  * @param forwards whether nodes must not forward this client's calls, because the client is itself
  *     a forwarding node, or follows redirects to the leader
+ * @param history if the client is a node, the ID of its history; a node of another one then refuses
+ *     the calls
  */
 public record KvSecurity(
-        Optional<KvTls> tls, Optional<KvToken> token, boolean plainTokens, boolean forwards) {
+        Optional<KvTls> tls,
+        Optional<KvToken> token,
+        boolean plainTokens,
+        boolean forwards,
+        Optional<String> history) {
 
     /** Neither TLS nor a token. */
     public static final KvSecurity NONE =
             new KvSecurity(Optional.empty(), Optional.empty(), false, false);
 
+    /** Creates the security of a client that is not a node. */
+    public KvSecurity(
+            Optional<KvTls> tls, Optional<KvToken> token, boolean plainTokens, boolean forwards) {
+        this(tls, token, plainTokens, forwards, Optional.empty());
+    }
+
+    /** Returns a copy for a node of this history; empty if it has none yet. */
+    public KvSecurity withHistory(Optional<String> id) {
+        return new KvSecurity(tls, token, plainTokens, forwards, id);
+    }
+
     /** Returns a copy that uses TLS. */
     public KvSecurity over(KvTls files) {
-        return new KvSecurity(Optional.of(files), token, plainTokens, forwards);
+        return new KvSecurity(Optional.of(files), token, plainTokens, forwards, history);
     }
 
     /** Returns a copy that sends a token. */
     public KvSecurity showing(KvToken newToken) {
-        return new KvSecurity(tls, Optional.of(newToken), plainTokens, forwards);
+        return new KvSecurity(tls, Optional.of(newToken), plainTokens, forwards, history);
     }
 
     /** Returns a copy whose calls nodes do not forward. */
     public KvSecurity forwarding() {
-        return new KvSecurity(tls, token, plainTokens, true);
+        return new KvSecurity(tls, token, plainTokens, true, history);
     }
 
     /**

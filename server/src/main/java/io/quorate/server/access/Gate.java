@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Authenticates and authorizes every call of every protocol; no other class decides that. If the
  * node has users, a call needs a user with the role of its method. An administrative call must also
- * come from an address that {@link AdminAccess} allows.
+ * come from an address that {@link AdminAccess} allows, and a node's call from a node of the same
+ * history.
  *
  * <p>A caller is local if its address is a loopback address. So all callers that come through a
  * proxy on this machine are local.
@@ -34,6 +36,7 @@ public final class Gate {
     private final Optional<? extends Supplier<Users>> users;
     private final AdminAccess access;
     private final Supplier<Instant> clock;
+    private final Predicate<String> isOtherHistory;
 
     /**
      * Creates a gate.
@@ -44,6 +47,20 @@ public final class Gate {
             Optional<? extends Supplier<Users>> users,
             AdminAccess access,
             Supplier<Instant> clock) {
+        this(users, access, clock, id -> true);
+    }
+
+    /**
+     * Creates the gate of a member.
+     *
+     * @param isOtherHistory whether an ID names another history than this node's
+     */
+    public Gate(
+            Optional<? extends Supplier<Users>> users,
+            AdminAccess access,
+            Supplier<Instant> clock,
+            Predicate<String> isOtherHistory) {
+        this.isOtherHistory = isOtherHistory;
         this.users = users;
         this.access = access;
         this.clock = clock;
@@ -72,6 +89,13 @@ public final class Gate {
     /** The reason for refusing a call; empty if it is allowed. */
     private Optional<KvFailure> refusal(KvCaller caller, KvMethod<?, ?> method) {
         Optional<KvFailure> refusal = refusal(caller, method.needs(), method.name());
+        if (refusal.isEmpty() && caller.history().filter(isOtherHistory).isPresent()) {
+            refusal =
+                    Optional.of(
+                            failure(
+                                    KvErrorCode.PERMISSION_DENIED,
+                                    "the node at this address belongs to another history than the calling node; check the addresses"));
+        }
         if (refusal.isEmpty() && KvMethod.administration().contains(method)) {
             refusal = closed(caller.address());
         }

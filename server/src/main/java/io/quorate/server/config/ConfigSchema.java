@@ -27,6 +27,8 @@ final class ConfigSchema {
 
     static final String MODE = "deployment.mode";
     static final String CLUSTER = "cluster.name";
+    static final String FOUNDING = "cluster.founding";
+    static final String FOUNDED_FILE = "cluster.founded_file";
     static final String ENGINE = Part.ENGINE.key();
     static final String TRANSPORT = Part.TRANSPORT.key();
     static final String STORAGE = Part.STORAGE.key();
@@ -133,6 +135,16 @@ final class ConfigSchema {
                         CLUSTER,
                         "quorate",
                         "The name of the cluster; nodes refuse those of other clusters."),
+                Setting.choice(
+                        FOUNDING,
+                        "When nodes without data begin a new cluster: once a majority of the voters is up, once all are, or only after 'quorate cluster found'. Prefer all: with majority, a wiped node and one that never ran begin a second cluster while the third is down.",
+                        "majority",
+                        "all",
+                        "manual"),
+                Setting.path(
+                        FOUNDED_FILE,
+                        "",
+                        "A file outside server.data_dir, which a node writes once the cluster is founded. While it exists, nodes whose data is gone begin again only after 'quorate cluster found'."),
                 Setting.text(
                         ENGINE,
                         "raft",

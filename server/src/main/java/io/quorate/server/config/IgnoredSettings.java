@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 final class IgnoredSettings {
     private static final List<String> PREFIXES_OF_CLUSTERS =
-            List.of("consensus.", "transport.", "storage.");
+            List.of("cluster.found", "consensus.", "transport.", "storage.");
 
     private final ConfigSchema schema;
     private final Map<String, String> values;

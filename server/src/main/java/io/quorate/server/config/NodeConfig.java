@@ -2,6 +2,7 @@ package io.quorate.server.config;
 
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineLimits;
+import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
@@ -12,6 +13,7 @@ import io.quorate.server.access.AdminAccess;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -124,5 +126,18 @@ public record NodeConfig(
     /** Whether this node keeps the cluster's state in a format that older builds read. */
     public boolean allowsDowngrade() {
         return new ConfigSchema().typed(values).bool(ConfigSchema.ALLOW_DOWNGRADE);
+    }
+
+    /** When this node begins a new cluster, if it has no data. */
+    public FoundingRule founding() {
+        return FoundingRule.valueOf(
+                values.getOrDefault(ConfigSchema.FOUNDING, "majority").toUpperCase(Locale.ROOT));
+    }
+
+    /** The file that says that the cluster was founded; empty if the config names none. */
+    public Optional<Path> foundedFile() {
+        return Optional.ofNullable(values.get(ConfigSchema.FOUNDED_FILE))
+                .filter(file -> !file.isEmpty())
+                .map(Path::of);
     }
 }

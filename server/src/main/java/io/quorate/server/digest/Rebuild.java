@@ -13,6 +13,7 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
 import io.quorate.server.peer.PeerConnections;
@@ -60,7 +61,7 @@ public final class Rebuild {
      * @throws IllegalStateException if no other member provides its state; the message says why
      */
     public static long prepare(NodeConfig config) {
-        requireIntactLog(config);
+        KvSecurity own = config.clients().asClient().withHistory(historyOfIntactLog(config));
         Rebuild rebuild = new Rebuild(config.dataDirectory());
         StringBuilder problems = new StringBuilder();
         for (Member member : config.members()) {
@@ -68,7 +69,7 @@ public final class Rebuild {
                 continue;
             }
             try {
-                long position = rebuild.fetch(config, member.clientAddress());
+                long position = rebuild.fetch(own, member.clientAddress());
                 rebuild.setAside();
                 LOG.info(
                         "node {} is rebuilt from the state of node {} at position {}",
@@ -94,16 +95,17 @@ public final class Rebuild {
     }
 
     /**
-     * Checks that the log is intact. A rebuild cannot replace a damaged log: the log holds this
-     * node's votes, which a state fetched from another replica does not contain.
+     * Checks that the log is intact, and returns the ID of its history. A rebuild cannot replace a
+     * damaged log: the log holds this node's votes, which a state fetched from another replica does
+     * not contain.
      */
-    private static void requireIntactLog(NodeConfig config) {
+    private static Optional<String> historyOfIntactLog(NodeConfig config) {
         StorageProvider storages = Providers.storages().named(config.storage());
         Path log = config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER);
         if (!storages.survivesProcess() || !Files.isDirectory(log)) {
-            return;
+            return Optional.empty();
         }
-        EngineTrial.run(
+        return EngineTrial.run(
                 storages,
                 new StorageContext(
                         config.cluster(),
@@ -116,10 +118,10 @@ public final class Rebuild {
                 new RebuiltStateMachine(new TrialState(Long.MAX_VALUE)));
     }
 
-    private long fetch(NodeConfig config, String clientAddress) throws IOException {
+    private long fetch(KvSecurity own, String clientAddress) throws IOException {
         DurableFiles.createDirectories(directory);
         Path part = directory.resolve(PART);
-        KvConnection connection = PeerConnections.open(config, clientAddress);
+        KvConnection connection = PeerConnections.open(own, clientAddress);
         try (FileChannel out =
                 FileChannel.open(
                         part,

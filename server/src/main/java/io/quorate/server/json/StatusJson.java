@@ -76,6 +76,7 @@ public final class StatusJson {
                         .put(
                                 "programs",
                                 reply.getProgramsList().stream().map(StatusJson::program).toList())
+                        .put("history", reply.getHistory())
                         .put("programProblem", reply.getProgramProblem())
                         .put("concerns", concerns(Concern.allOf(reply)))
                         .put("counters", counters(reply));

@@ -2,9 +2,9 @@ package io.quorate.server.node;
 
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
-import io.quorate.api.FoundingRule;
 import io.quorate.api.Transport;
 import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.HistoryGate;
@@ -14,6 +14,7 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.disk.DiskMonitor;
+import io.quorate.server.history.FoundingFiles;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Standalone;
 import io.quorate.server.peer.NoTransport;
@@ -24,7 +25,9 @@ import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Creates those parts that belong to the node and not to one group: its log storage, transport,
@@ -56,7 +59,10 @@ final class NodeFactory {
         // The status has the problems, and its concerns are logged.
         HistoryGate.Setup setup =
                 new HistoryGate.Setup(
-                        config.cluster(), config.members(), FoundingRule.MAJORITY, problem -> {});
+                        config.cluster(),
+                        config.members(),
+                        new FoundingFiles(config).rule(store.isEmpty()),
+                        problem -> {});
         return HistoryGate.withThread(
                 setup, store, boot -> parts.connect(boot, stored.firstEngine()));
     }
@@ -68,8 +74,12 @@ final class NodeFactory {
     }
 
     @Singleton
-    Gate gate(NodeConfig config, NodeCredentials credentials) {
-        return new Gate(credentials.users(), config.admin(), Instant::now);
+    Gate gate(NodeConfig config, NodeCredentials credentials, Optional<HistoryGate> history) {
+        return new Gate(
+                credentials.users(),
+                config.admin(),
+                Instant::now,
+                id -> history.map(own -> own.isOther(id)).orElse(true));
     }
 
     @Singleton
@@ -79,12 +89,18 @@ final class NodeFactory {
 
     @Singleton
     @Bean(preDestroy = "close")
-    PeerConnections connections(NodeCredentials credentials, Scheduler scheduler) {
+    PeerConnections connections(
+            NodeCredentials credentials, Optional<HistoryGate> history, Scheduler scheduler) {
+        Supplier<KvSecurity> own =
+                () ->
+                        credentials
+                                .asClient()
+                                .withHistory(history.flatMap(gate -> gate.status().id()));
         // A thread for each new connection: a blocked disk check must not delay forwarding.
         Executor connector = task -> DaemonThreads.named("peer-connector").newThread(task).start();
         PeerConnections connections =
                 new PeerConnections(
-                        address -> PeerConnections.open(credentials.asClient(), address),
+                        address -> PeerConnections.open(own.get(), address),
                         connector,
                         scheduler::nanoTime);
         scheduler.everyBlocking(IDLE_CONNECTIONS_PERIOD_MILLIS, connections::closeIdle);

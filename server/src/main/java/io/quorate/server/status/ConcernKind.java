@@ -29,6 +29,12 @@ public enum ConcernKind {
     DISK_CHECK,
     /** The replicas' states differ, and no majority shows which is right. */
     STATES_DIFFER,
+    /** The node has no data, and cannot found a cluster yet. */
+    FOUNDING,
+    /** The members in the node's config are not those of the cluster. */
+    MEMBER_LIST,
+    /** A node with a member's number has another history, or has lost its data. */
+    OTHER_HISTORY,
     /** A change of engine makes no progress. */
     ENGINE_CHANGE,
     /**

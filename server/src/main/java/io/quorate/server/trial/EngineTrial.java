@@ -13,9 +13,11 @@ import io.quorate.api.StorageProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.history.HistoryStore;
 import io.quorate.server.peer.NoTransport;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -27,7 +29,7 @@ public final class EngineTrial {
     private EngineTrial() {}
 
     /**
-     * Returns normally if the engine can start.
+     * Returns normally if the engine can start, with the ID of the storage's history if it has one.
      *
      * @param members the members that the group began with
      * @param settings returns the configured settings of an engine, by its name
@@ -35,7 +37,7 @@ public final class EngineTrial {
      * @throws RuntimeException the exception that a real start of the engine or its storage would
      *     throw
      */
-    public static void run(
+    public static Optional<String> run(
             StorageProvider storages,
             StorageContext context,
             List<Member> members,
@@ -64,6 +66,7 @@ public final class EngineTrial {
                                 stored.firstEngine(),
                                 engines)) {
             engine.start();
+            return HistoryStore.idIn(stored.storage());
         }
     }
 }

@@ -66,6 +66,16 @@ public final class TestNodes implements AutoCloseable {
     /** A cluster of {@code count} nodes, of which one leads. */
     public static TestNodes replicated(Path directory, int count, String... sets)
             throws IOException {
+        TestNodes nodes = configured(directory, count, sets);
+        for (int id = 1; id <= count; id++) {
+            nodes.start(id);
+        }
+        await(() -> nodes.leader() > 0);
+        return nodes;
+    }
+
+    /** A cluster of {@code count} nodes, of which none runs yet. */
+    static TestNodes configured(Path directory, int count, String... sets) throws IOException {
         StringBuilder toml = new StringBuilder();
         List<Integer> ports = UnusedPorts.find(2 * count);
         for (int id = 1; id <= count; id++) {
@@ -85,12 +95,7 @@ public final class TestNodes implements AutoCloseable {
                 .append("[server]\ndata_dir = \"" + directory.resolve("data") + "\"\n");
         Path file = directory.resolve("replicated.toml");
         java.nio.file.Files.writeString(file, toml);
-        TestNodes nodes = new TestNodes(file, sets);
-        for (int id = 1; id <= count; id++) {
-            nodes.start(id);
-        }
-        await(() -> nodes.leader() > 0);
-        return nodes;
+        return new TestNodes(file, sets);
     }
 
     static int freePort() throws IOException {

@@ -1,0 +1,106 @@
+package io.quorate.server.history;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.FoundingRule;
+import io.quorate.api.Membership;
+import io.quorate.api.Providers;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.server.config.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The two files that change when a node founds a cluster. The <em>request</em>, in the node's
+ * folder, lets it found once with a majority. The <em>marker</em>, outside the data, keeps it from
+ * founding again by itself when all data is gone.
+ */
+public record FoundingFiles(NodeConfig config) {
+
+    private static final String REQUEST = "found";
+
+    private Path requestFile() {
+        return config.dataDirectory().resolve(REQUEST);
+    }
+
+    /** Asks the node to found a cluster, now or at its next start. Returns the file. */
+    public Path request() throws IOException {
+        DurableFiles.createDirectories(config.dataDirectory());
+        DurableFiles.write(requestFile(), "");
+        return requestFile();
+    }
+
+    boolean isRequested() {
+        return Files.exists(requestFile());
+    }
+
+    /** The marker, if it says that a cluster with this name was founded. */
+    Optional<Path> marker() {
+        return config.foundedFile().filter(this::namesThisCluster);
+    }
+
+    private boolean namesThisCluster(Path marker) {
+        try {
+            return Files.readString(marker).strip().equals(config.cluster().name());
+        } catch (IOException e) {
+            return !Files.notExists(marker);
+        }
+    }
+
+    /**
+     * The rule for this start.
+     *
+     * @param isEmpty whether the node's storage is new, and was not restored
+     * @throws io.quorate.api.ConsensusException if the node is the only voter and may not found,
+     *     since its engine would decide at once
+     */
+    public FoundingRule rule(boolean isEmpty) {
+        boolean hasLostAll = isEmpty && keepsData() && marker().isPresent();
+        FoundingRule rule = hasLostAll ? FoundingRule.MANUAL : config.founding();
+        boolean isSoleVoter =
+                Membership.initial(config.members()).voters().equals(List.of(config.self()));
+        if (isEmpty && isSoleVoter && rule == FoundingRule.MANUAL && !isRequested()) {
+            throw new ConsensusError.Invalid(
+                            "node %s has no data in %s%s; %s"
+                                    .formatted(
+                                            config.self(),
+                                            config.dataDirectory(),
+                                            markerClause(),
+                                            remedy()))
+                    .asException();
+        }
+        return rule;
+    }
+
+    private boolean keepsData() {
+        return Providers.storages().named(config.storage()).survivesProcess();
+    }
+
+    /** Says that the marker exists, as the end of a clause; empty if it does not. */
+    String markerClause() {
+        return marker().map(", although %s says that the cluster was founded"::formatted)
+                .orElse("");
+    }
+
+    /** What to do about a node that waits to found a cluster. */
+    String remedy() {
+        return "if the cluster has had data, bring that back or restore a backup; only to begin"
+                + " an empty one, run 'quorate cluster found --node %s' with its --config or --dir"
+                        .formatted(config.self());
+    }
+
+    /** Uses up the request, and writes the marker. Call it once the node has a history. */
+    void onFounded() throws IOException {
+        if (isRequested()) {
+            DurableFiles.delete(requestFile());
+        }
+        Optional<Path> marker = config.foundedFile();
+        if (marker.isPresent() && keepsData() && marker().isEmpty()) {
+            // Not an atomic write, since nodes on one machine would share its temporary file. The
+            // next call mends what a crash has left.
+            Files.writeString(marker.get(), config.cluster().name() + "\n");
+        }
+    }
+}

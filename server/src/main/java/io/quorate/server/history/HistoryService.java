@@ -1,0 +1,145 @@
+package io.quorate.server.history;
+
+import io.quorate.api.HistoryStatus;
+import io.quorate.api.HistoryStatus.Problem;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.peer.PeerConnections;
+import io.quorate.server.status.ConcernKind;
+import io.quorate.server.status.StatusPart;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes an operator's request to found a cluster to the gate, and reports the node's history and
+ * its problems in the status.
+ */
+@Singleton
+@Replicated
+final class HistoryService implements NodeService, StatusPart {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryService.class);
+
+    private static final long NEW_POLL_MILLIS = 200;
+
+    /** A request that reaches a node with a history is deleted after at most this long. */
+    private static final long FOUNDED_POLL_MILLIS = 10_000;
+
+    private final NodeConfig config;
+    private final HistoryGate gate;
+    private final PeerConnections connections;
+    private final FoundingFiles files;
+    private final Scheduler scheduler;
+    private volatile String markerClause = "";
+    private volatile boolean isFounded;
+    private volatile boolean hasWarned;
+
+    HistoryService(
+            NodeConfig config, HistoryGate gate, PeerConnections connections, Scheduler scheduler) {
+        this.connections = connections;
+        this.config = config;
+        this.gate = gate;
+        this.files = new FoundingFiles(config);
+        this.scheduler = scheduler;
+    }
+
+    @Override
+    public void start() {
+        markerClause = files.markerClause();
+        poll();
+    }
+
+    private void poll() {
+        Optional<String> history = gate.status().id();
+        if (history.isPresent()) {
+            recordFounding();
+        } else if (files.isRequested()) {
+            gate.found();
+        }
+        scheduler.after(
+                history.isPresent() ? FOUNDED_POLL_MILLIS : NEW_POLL_MILLIS,
+                () -> scheduler.blocking(this::poll));
+    }
+
+    private void recordFounding() {
+        if (!isFounded) {
+            isFounded = true;
+            // Connections from before do not name the history.
+            connections.renew();
+        }
+        try {
+            files.onFounded();
+        } catch (IOException e) {
+            if (!hasWarned) {
+                hasWarned = true;
+                LOG.warn(
+                        "node {} cannot record that the cluster is founded, so nodes that all lose their data would begin again: {}",
+                        config.self(),
+                        e.toString());
+            }
+        }
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        HistoryStatus history = gate.status();
+        history.id().ifPresent(status::setHistory);
+        for (Problem problem : history.problems()) {
+            Advice advice = adviceFor(problem);
+            String suffix = problem.kind() == HistoryStatus.Kind.NOT_FOUNDED ? markerClause : "";
+            StatusPart.concern(
+                    status,
+                    advice.kind,
+                    problem.description() + suffix,
+                    advice.remedy,
+                    advice.command);
+        }
+    }
+
+    private record Advice(ConcernKind kind, String remedy, String command) {}
+
+    private Advice adviceFor(Problem problem) {
+        return switch (problem.kind()) {
+            case NOT_FOUNDED ->
+                    new Advice(ConcernKind.FOUNDING, "start all nodes; " + files.remedy(), "");
+            case FOUNDERS_DIFFER ->
+                    new Advice(
+                            ConcernKind.FOUNDING,
+                            "give all nodes the same cluster.members; after a restore, empty the"
+                                    + " folder of each node that lacks the backup, and restore it"
+                                    + " from the same file",
+                            "");
+            case NOT_ADDED ->
+                    new Advice(
+                            ConcernKind.MEMBER_LIST,
+                            "check the addresses, and add it to the running cluster",
+                            "quorate cluster add " + problem.node());
+            case MEMBER_LIST ->
+                    new Advice(
+                            ConcernKind.MEMBER_LIST,
+                            "a config changes no running cluster: run 'quorate cluster add' or"
+                                    + " 'remove', or correct cluster.members and restart the node",
+                            "quorate cluster members");
+            case OTHER_HISTORY ->
+                    new Advice(
+                            ConcernKind.OTHER_HISTORY,
+                            "if that is a node of another cluster, correct the addresses;"
+                                    + " otherwise save both with 'quorate cluster backup --local',"
+                                    + " and keep one: 'quorate cluster replace' the other's nodes,"
+                                    + " or restore its backup",
+                            "");
+            case DATA_LOST ->
+                    new Advice(
+                            ConcernKind.OTHER_HISTORY,
+                            "if that is a node of another cluster, correct the addresses;"
+                                    + " otherwise put its data back, or replace it",
+                            "quorate cluster replace " + problem.node());
+        };
+    }
+}
