@@ -97,12 +97,24 @@ public final class ClockReadings {
      * is behind. With an even number of clocks, a time between the two middle readings yields 0.
      */
     public long beyondMajorityMillis(long millis) {
+        return millis - Math.max(lowerMedianMillis(), Math.min(millis, upperMedianMillis()));
+    }
+
+    /**
+     * The median of the known clocks' current readings; for an even number of clocks, the earlier
+     * of the two in the middle.
+     */
+    public long lowerMedianMillis() {
+        return median(currentOffset()) + monotonicMillis();
+    }
+
+    /**
+     * Like {@link #lowerMedianMillis}, but the later of the two. If several clocks are known and
+     * only one is wrong, the true time lies between these two medians.
+     */
+    public long upperMedianMillis() {
         List<Long> others = sorted;
-        long own = currentOffset();
-        long offset = millis - monotonicMillis();
-        long lower = ranked(others, own, others.size() / 2);
-        long upper = ranked(others, own, (others.size() + 1) / 2);
-        return offset - Math.max(lower, Math.min(offset, upper));
+        return ranked(others, currentOffset(), (others.size() + 1) / 2) + monotonicMillis();
     }
 
     public boolean knowsOthers() {

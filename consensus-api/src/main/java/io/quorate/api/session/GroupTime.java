@@ -51,7 +51,9 @@ public final class GroupTime implements LongSupplier {
      * clocks are used only if the group has no time yet.
      */
     public long continued() {
-        return applied.getAsLong() == 0 ? getAsLong() : sinceSeen();
+        return applied.getAsLong() == 0
+                ? Math.max(sinceSeen(), readings.agreedMillis())
+                : sinceSeen();
     }
 
     private long sinceSeen() {
@@ -59,9 +61,14 @@ public final class GroupTime implements LongSupplier {
         return seen.get() + readings.monotonicMillis();
     }
 
+    /**
+     * A timestamp, which also counts as a sample. So later ones lag no more than this one, even if
+     * a clock is set back before this node has applied it.
+     */
     @Override
     public long getAsLong() {
-        return Math.max(sinceSeen(), readings.agreedMillis());
+        seen.accumulateAndGet(readings.agreedMillis() - readings.monotonicMillis(), Math::max);
+        return sinceSeen();
     }
 
     /**

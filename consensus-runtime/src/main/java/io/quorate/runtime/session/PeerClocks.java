@@ -32,6 +32,9 @@ final class PeerClocks {
     /** The interval between clock requests to a member that has never answered one. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** How long a leader without connections must lead before it stamps commands by itself. */
+    private static final long ALONE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final EngineContext context;
     private final SubmitLink link;
     private final ClockReadings readings;
@@ -48,6 +51,8 @@ final class PeerClocks {
     private volatile boolean hasPeerSeenBlank;
 
     private final Map<NodeId, Long> askedNanos = new ConcurrentHashMap<>();
+
+    private volatile OptionalLong aloneSinceNanos = OptionalLong.empty();
 
     /**
      * @param applied returns the group's time in the applied state
@@ -67,8 +72,14 @@ final class PeerClocks {
         this.time = new GroupTime(readings, applied);
     }
 
-    /** Requests a wall-clock reading from each member whose reading is missing or old. */
+    /**
+     * Requests a wall-clock reading from each member whose reading is missing or old, and forgets
+     * those of former members.
+     */
     void poll(Membership members, long nowNanos) {
+        if (askedNanos.keySet().removeIf(peer -> !members.contains(peer))) {
+            readings.retain(members.members().stream().map(Member::id).toList());
+        }
         for (Member member : members.members()) {
             NodeId peer = member.id();
             Long asked = askedNanos.get(peer);
@@ -106,26 +117,41 @@ final class PeerClocks {
     /**
      * The timestamp for a new command. This node's clock is trusted only once it was compared with
      * a peer's, since a clock that is ahead would expire all sessions and keys. Until then the
-     * result is empty, unless this node is the only member, or leads with no peer connected.
+     * result is empty, unless this node is the only member, or {@linkplain #leadsAlone leads
+     * alone}.
      */
-    OptionalLong timestamp(EngineStatus status) {
+    OptionalLong timestamp(EngineStatus status, long nowNanos) {
         if (readings.knowsOthers() || status.membership().members().size() == 1) {
             return OptionalLong.of(time.getAsLong());
         }
-        return status.leading() && connected().isEmpty()
+        return leadsAlone(status, nowNanos)
                 ? OptionalLong.of(time.continued())
                 : OptionalLong.empty();
     }
 
     /**
-     * How far the group's time may still jump ahead of {@code timestamp} as more clocks become
-     * known; 0 once all members have reported their clocks. Until then, the median of the known
-     * clocks may be too early, and the clock that is furthest ahead may be the correct one.
+     * Whether this node leads without any peer, and needs none. With other voters that shows only
+     * after a while: a leader that is merely cut off steps down, or its peers return.
+     */
+    private boolean leadsAlone(EngineStatus status, long nowNanos) {
+        if (!status.leading() || !connected().isEmpty()) {
+            aloneSinceNanos = OptionalLong.empty();
+            return false;
+        }
+        long since = aloneSinceNanos.orElse(nowNanos);
+        aloneSinceNanos = OptionalLong.of(since);
+        return status.membership().voters().size() == 1 || nowNanos - since >= ALONE_NANOS;
+    }
+
+    /**
+     * How far the group's time may still jump ahead of {@code timestamp}, as more clocks become
+     * known or a wrong one is set right. Timestamps follow the earlier of two clocks that disagree,
+     * but the later one may be right.
      */
     long possibleJumpMillis(Membership members, long timestamp) {
-        boolean areAllKnown =
-                members.members().stream().map(Member::id).allMatch(this::hasAnswered);
-        return areAllKnown ? 0 : Math.max(0, readings.latestMillis() - timestamp);
+        return members.members().size() == 1
+                ? 0
+                : Math.max(0, readings.upperMedianMillis() - timestamp);
     }
 
     /**

@@ -63,7 +63,7 @@ final class Route {
                 status.health() == EngineStatus.Health.CLOSED
                         ? Optional.of(new ConsensusError.Closed())
                         : status.failure();
-        OptionalLong timestamp = clocks.timestamp(status);
+        OptionalLong timestamp = clocks.timestamp(status, nowNanos);
         long jump =
                 timestamp.isEmpty()
                         ? 0
