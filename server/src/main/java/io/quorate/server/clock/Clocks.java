@@ -2,6 +2,9 @@ package io.quorate.server.clock;
 
 import static io.quorate.api.session.ClockReadings.WRONG_MILLIS;
 
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.session.ClockReadings;
 import io.quorate.api.session.GroupTime;
@@ -16,6 +19,10 @@ import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.Collection;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +33,10 @@ import org.slf4j.LoggerFactory;
  * <p>The <i>group's time</i> is the time in those timestamps, by which keys and sessions expire. It
  * never goes back. The <i>cluster's time</i> is the group's time converted to Unix time, by
  * subtracting the replicated {@link TimeOffset}.
+ *
+ * <p>Invariant: while at most one clock is wrong, no timestamp is later than the true time plus the
+ * offset that is in effect for it. {@link DeadlineGate} keeps deadlines from being set with an
+ * earlier one.
  */
 @Singleton
 public final class Clocks implements NodeService, StatusPart {
@@ -37,14 +48,22 @@ public final class Clocks implements NodeService, StatusPart {
      */
     static final long TOLERANCE_MILLIS = 2_000;
 
+    /** Clocks within this of each other count as equal, so the group's time may jump by as much. */
+    static final long AGREED_MILLIS = 1_000;
+
     private static final long PERIOD_MILLIS = 1_000;
 
     private final NodeId self;
+    private final ConsensusEngine engine;
     private final VersionedStore store;
     private final PeerDirectory peers;
     private final Scheduler scheduler;
     private final ClockReadings readings;
     private final GroupTime time;
+    private final Takeover takeover;
+
+    /** The peers whose clocks are in {@link #readings}. */
+    private final Set<NodeId> known = ConcurrentHashMap.newKeySet();
 
     /**
      * Whether this node's wall clock disagreed with the other nodes' clocks at the last comparison.
@@ -60,11 +79,11 @@ public final class Clocks implements NodeService, StatusPart {
 
     /**
      * The last {@link TimeOffset} under which this node's estimate of the group's time had caught
-     * up with the wall clocks. Until then, the estimate may lag just because this node was down, so
-     * the lag is not treated as a forward jump of the clocks. A flag would not do: log replay may
-     * still change the offset, and the estimate must then catch up again.
+     * up with every clock that may be right. Until then, the estimate may lag just because this
+     * node was down, so the lag is not treated as a forward jump of the clocks. A flag would not
+     * do: log replay may still change the offset, and the estimate must then catch up again.
      */
-    private volatile TimeOffset caughtUpWith = TimeOffset.NONE;
+    private volatile @Nullable TimeOffset caughtUpWith;
 
     /**
      * The {@link TimeOffset} that was in effect when {@link #time} took its samples of the group's
@@ -72,8 +91,21 @@ public final class Clocks implements NodeService, StatusPart {
      */
     private volatile TimeOffset sampledWith = TimeOffset.NONE;
 
-    public Clocks(NodeId self, VersionedStore store, PeerDirectory peers, Scheduler scheduler) {
+    /** While the group's time is {@linkplain #hold held}: its offset from the monotonic clock. */
+    private volatile OptionalLong held = OptionalLong.empty();
+
+    /** The last {@link TimeOffset} that this node has proposed. */
+    private volatile @Nullable TimeOffset proposed;
+
+    public Clocks(
+            NodeId self,
+            ConsensusEngine engine,
+            VersionedStore store,
+            PeerDirectory peers,
+            Scheduler scheduler) {
         this.self = self;
+        this.engine = engine;
+        this.takeover = new Takeover(engine);
         this.store = store;
         this.peers = peers;
         this.scheduler = scheduler;
@@ -82,6 +114,7 @@ public final class Clocks implements NodeService, StatusPart {
         peers.onClock(
                 (peer, millis) -> {
                     readings.record(peer, millis);
+                    known.add(peer);
                     logChange();
                 });
     }
@@ -89,6 +122,12 @@ public final class Clocks implements NodeService, StatusPart {
     @Override
     public void start() {
         scheduler.every(PERIOD_MILLIS, this::sample);
+        engine.addListener(
+                event -> {
+                    if (event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
+                        scheduler.after(0, () -> hasTakenOver(engine.status()));
+                    }
+                });
     }
 
     /**
@@ -100,7 +139,7 @@ public final class Clocks implements NodeService, StatusPart {
         TimeOffset offset = offset();
         if (readings.knowsOthers()
                 && store.timeMillis() > 0
-                && groupMillis(offset) - time.continued() <= TOLERANCE_MILLIS) {
+                && !lead(time.continued()).mayLag(offset)) {
             caughtUpWith = offset;
         }
     }
@@ -111,8 +150,17 @@ public final class Clocks implements NodeService, StatusPart {
      */
     private TimeOffset offset() {
         TimeOffset offset = store.timeOffset();
+        return offset.equals(sampledWith) ? offset : restart();
+    }
+
+    private synchronized TimeOffset restart() {
+        TimeOffset offset = store.timeOffset();
         if (!offset.equals(sampledWith)) {
             time.restart();
+            caughtUpWith = null;
+            if (!offset.equals(proposed)) {
+                held = OptionalLong.empty();
+            }
             sampledWith = offset;
         }
         return offset;
@@ -128,13 +176,89 @@ public final class Clocks implements NodeService, StatusPart {
      * the part of the forward jump that exceeds those backward jumps.
      */
     private long groupMillis(TimeOffset offset) {
-        return time.withOffset(
-                leadMillis -> {
-                    long millis = offset.inEffect(leadMillis);
-                    boolean isJump =
-                            millis - leadMillis > WRONG_MILLIS && offset.equals(caughtUpWith);
-                    return isJump ? offset.smallestMillis() : millis;
-                });
+        return withinHold(time.withOffset(leadMillis -> offsetInEffect(offset, leadMillis)));
+    }
+
+    /**
+     * Of two clocks that disagree, the earlier gives the time and the later selects the offset,
+     * which is safe whichever is right.
+     */
+    private long offsetInEffect(TimeOffset offset, long leadMillis) {
+        if (offset.earlier().isEmpty()) {
+            return offset.millis();
+        }
+        long overUpper = time.continued() - readings.upperMedianMillis();
+        long millis = offset.inEffect(Math.min(leadMillis, overUpper));
+        boolean isJump = millis - leadMillis > WRONG_MILLIS && offset.equals(caughtUpWith);
+        return isJump ? offset.smallestMillis() : millis;
+    }
+
+    /** Limits an estimate of the group's time, if that time is {@linkplain #hold held}. */
+    private long withinHold(long millis) {
+        OptionalLong offset = held;
+        if (offset.isEmpty()) {
+            return millis;
+        }
+        long steady = Math.max(offset.getAsLong() + monotonicMillis(), continuedMillis());
+        return millis - steady > AGREED_MILLIS ? steady : Math.max(steady, millis);
+    }
+
+    /** The group's time without the help of any wall clock; 0 if it has none yet. */
+    private long continuedMillis() {
+        return store.timeMillis() == 0 ? 0 : time.continued();
+    }
+
+    private long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime());
+    }
+
+    /**
+     * Keeps the group's time from jumping to the clocks, until another leader changes the time
+     * offset. A gap to the clocks is then left for {@link TimeCorrection}.
+     */
+    synchronized void hold(EngineStatus status) {
+        TimeOffset offset = offset();
+        long millis = isBlind(status) ? withinHold(time.continued()) : groupMillis(offset);
+        held = OptionalLong.of(millis - monotonicMillis());
+    }
+
+    boolean isHeld() {
+        offset();
+        return held.isPresent();
+    }
+
+    /** Is called before this node proposes an offset, which then does not end its hold. */
+    void onProposal(TimeOffset offset) {
+        proposed = offset;
+    }
+
+    /** Whether further clocks could show that the group's time is too early. */
+    boolean mayLag() {
+        TimeOffset offset = offset();
+        return !readings.knowsOthers() || (!offset.equals(caughtUpWith) && lead().mayLag(offset));
+    }
+
+    TimeLead lead() {
+        return lead(groupMillis());
+    }
+
+    private TimeLead lead(long groupMillis) {
+        return new TimeLead(
+                groupMillis - readings.lowerMedianMillis(),
+                groupMillis - readings.upperMedianMillis());
+    }
+
+    boolean knows(NodeId peer) {
+        return known.contains(peer);
+    }
+
+    boolean knowsOthers() {
+        return readings.knowsOthers();
+    }
+
+    /** See {@link Takeover#isComplete}. */
+    boolean hasTakenOver(EngineStatus status) {
+        return takeover.isComplete(status);
     }
 
     /** This node's estimate of the cluster's time: the group's time as Unix time. */
@@ -148,11 +272,28 @@ public final class Clocks implements NodeService, StatusPart {
         return store.timeOffset().millis();
     }
 
-    /** The time for a command that this node proposes, in milliseconds since 1970. */
+    /**
+     * The time for a command that this node proposes, in milliseconds since 1970. A node that may
+     * be a new leader does not advance the group's time, since the log may hold a time offset that
+     * it has yet to apply.
+     */
     public long commandMillis() {
-        // Insist on a clock reading from a peer only once the group has run a program. Until then,
-        // the peers may run an older build that does not report its clock.
-        return store.programs().used().isEmpty() ? groupMillis() : comparedMillis();
+        EngineStatus status = engine.status();
+        if (!status.leading() && status.leader().isPresent()) {
+            return comparedMillis();
+        }
+        if (!hasTakenOver(status)) {
+            return store.timeMillis();
+        }
+        TimeOffset offset = offset();
+        return isBlind(status) ? withinHold(continuedMillis()) : groupMillis(offset);
+    }
+
+    /** Whether this node knows only its own clock, although that is not the only one to count. */
+    private boolean isBlind(EngineStatus status) {
+        return !readings.knowsOthers()
+                && status.membership().members().size() > 1
+                && (status.membership().voters().size() > 1 || peers.isAnyConnected());
     }
 
     /**
@@ -162,7 +303,7 @@ public final class Clocks implements NodeService, StatusPart {
      */
     public long comparedMillis() {
         TimeOffset offset = offset();
-        return isUncompared() ? time.continued() : groupMillis(offset);
+        return isUncompared() ? withinHold(time.continued()) : groupMillis(offset);
     }
 
     /**
@@ -191,6 +332,7 @@ public final class Clocks implements NodeService, StatusPart {
     /** Forgets the clock readings of all nodes except the given ones. */
     void retain(Collection<NodeId> linked) {
         readings.retain(linked);
+        known.retainAll(linked);
     }
 
     /**

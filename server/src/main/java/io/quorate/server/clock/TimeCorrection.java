@@ -14,6 +14,8 @@ import io.quorate.api.Transport;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.Keyspace;
+import io.quorate.kv.state.LimitedCall;
+import io.quorate.kv.state.ProgramUse;
 import io.quorate.kv.state.TimeOffset;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
@@ -37,6 +39,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the cluster's time in line with the clocks of most nodes. When those clocks are stepped,
  * the leader proposes a new {@link TimeOffset}. As long as it cannot do so, it reports a concern.
+ * It also proposes one to record a {@link TimeLead}, when deadlines are set with a time that may
+ * lag.
  *
  * <p>Invariant: an offset is proposed only if every member can apply it.
  */
@@ -68,6 +72,8 @@ public final class TimeCorrection implements NodeService, StatusPart {
      */
     private record Observed(TimeGap gap, long sinceNanos) {}
 
+    private record Proposal(long epoch, TimeOffset offset) {}
+
     private final KvLimits limits;
     private final ConsensusEngine engine;
     private final VersionedStore store;
@@ -83,6 +89,8 @@ public final class TimeCorrection implements NodeService, StatusPart {
      * leader and has observed one.
      */
     private volatile @Nullable Observed observed;
+
+    private volatile @Nullable Proposal lastProposal;
 
     public TimeCorrection(
             NodeConfig config,
@@ -121,9 +129,41 @@ public final class TimeCorrection implements NodeService, StatusPart {
                         : null;
         observed = now;
         clocks.setCorrectionLate(now != null && hasLasted(now, CALLS_WAIT_MILLIS));
-        if (isCorrectable(gap) || (status.leading() && isStoredTimeStale())) {
+        if (isCorrectable(gap)
+                || (clocks.hasTakenOver(status)
+                        && (hasLagToRecord(status) || isStoredTimeStale()))) {
             proposals.runWithin(0);
         }
+    }
+
+    /** Whether a connected peer has not reported its clock. */
+    boolean lacksReadings() {
+        return transport.links().stream()
+                .anyMatch(link -> link.connected() && !clocks.knows(link.peer()));
+    }
+
+    /**
+     * Starts to record the lag of a held time, and returns whether that is still under way. If a
+     * member cannot apply offsets, only the hold protects deadlines, as long as this node leads.
+     */
+    boolean recordsLag(EngineStatus status) {
+        boolean isNeeded = hasLagToRecord(status);
+        if (isNeeded) {
+            proposals.runWithin(0);
+        }
+        return isNeeded;
+    }
+
+    private boolean hasLagToRecord(EngineStatus status) {
+        if (!clocks.knowsOthers() || !clocks.isHeld() || !clocks.mayLag()) {
+            return false;
+        }
+        // An offset of an earlier leader may fit by chance, although other nodes have a later time.
+        TimeOffset offset = store.timeOffset();
+        boolean isRecorded =
+                new Proposal(status.epoch(), offset).equals(lastProposal)
+                        && clocks.lead().isRecordedIn(offset);
+        return !isRecorded && mayChangeOffset();
     }
 
     private boolean hasLasted(Observed seen, long millis) {
@@ -137,11 +177,14 @@ public final class TimeCorrection implements NodeService, StatusPart {
                 && (gap.isConfirmed() || hasLasted(seen, LASTING_MILLIS))
                 && gap.areClocksPlausible()
                 && hasEnoughClocks(gap)
-                // The command that sets the time offset is also a VersionedStore.UPGRADE, which
-                // would delete all of the history's outdated (no longer readable) versions at once.
-                // So wait until ordinary commands, which delete a few each, have left none.
-                && store.outdated() == 0
-                && memberWithoutOffsets().isEmpty();
+                && mayChangeOffset();
+    }
+
+    private boolean mayChangeOffset() {
+        // The command that sets the time offset is also a VersionedStore.UPGRADE, which would
+        // delete all of the history's outdated (no longer readable) versions at once. So wait until
+        // ordinary commands, which delete a few each, have left none.
+        return store.outdated() == 0 && memberWithoutOffsets().isEmpty();
     }
 
     private boolean hasEnoughClocks(TimeGap gap) {
@@ -155,11 +198,19 @@ public final class TimeCorrection implements NodeService, StatusPart {
     private Optional<NodeId> memberWithoutOffsets() {
         return store.isUpgraded()
                 ? Optional.empty()
-                : members().stream()
-                        .filter(
-                                member ->
-                                        !peers.allSupport(VersionedStore.UPGRADE, List.of(member)))
-                        .findFirst();
+                : members().stream().filter(member -> !hasOffsets(member)).findFirst();
+    }
+
+    /**
+     * Whether a member can apply an offset. It need not be up if it was a member during a {@link
+     * LimitedCall}: that came with the same release, so the member cannot run an older one again.
+     */
+    private boolean hasOffsets(NodeId member) {
+        ProgramUse use = store.programs().used().get(LimitedCall.ID.name());
+        if (use == null || !use.members().contains(member)) {
+            return peers.allSupport(VersionedStore.UPGRADE, List.of(member));
+        }
+        return peers.features(member).map(has -> has.has(VersionedStore.UPGRADE)).orElse(true);
     }
 
     /**
@@ -192,9 +243,16 @@ public final class TimeCorrection implements NodeService, StatusPart {
     }
 
     private CompletionStage<Long> proposeIfNeeded() {
+        EngineStatus status = engine.status();
+        if (!clocks.hasTakenOver(status)) {
+            return RecurringTask.againAfter(RecurringTask.IDLE);
+        }
         TimeGap gap = clocks.gap();
         if (isCorrectable(gap)) {
-            return correct(gap);
+            return correct(status, gap);
+        }
+        if (hasLagToRecord(status)) {
+            return recordLag(status);
         }
         return isStoredTimeStale()
                 ? database.execute(new KvCommand.Tick(), Optional.empty())
@@ -202,14 +260,14 @@ public final class TimeCorrection implements NodeService, StatusPart {
                 : RecurringTask.againAfter(RecurringTask.IDLE);
     }
 
-    private CompletionStage<Long> correct(TimeGap gap) {
+    private CompletionStage<Long> correct(EngineStatus status, TimeGap gap) {
         TimeOffset present = store.timeOffset();
         long exact = present.millis() + gap.aheadMillis();
         // Clocks that were stepped back and then forward again leave an offset of a few
         // milliseconds. Round it to 0.
         long millis = Math.abs(exact) < TOLERANCE_MILLIS / 4 ? 0 : exact;
         TimeOffset next = present.changedTo(millis, TOLERANCE_MILLIS / 2);
-        return database.execute(next.command(limits, members()), Optional.empty())
+        return change(status, next)
                 .thenApply(
                         version -> {
                             LOG.warn(
@@ -218,6 +276,26 @@ public final class TimeCorrection implements NodeService, StatusPart {
                                     version);
                             return RecurringTask.IDLE;
                         });
+    }
+
+    private CompletionStage<Long> recordLag(EngineStatus status) {
+        TimeOffset present = store.timeOffset();
+        TimeLead lead = clocks.lead();
+        return change(status, lead.addedTo(present))
+                .thenApply(
+                        version -> {
+                            LOG.warn(
+                                    "the cluster's time is {} s behind a clock that may be right; from version {} on, keys and sessions keep their time whichever clock is",
+                                    Math.round((present.millis() - lead.overUpperMillis()) / 1e3),
+                                    version);
+                            return RecurringTask.IDLE;
+                        });
+    }
+
+    private CompletionStage<Long> change(EngineStatus status, TimeOffset next) {
+        lastProposal = new Proposal(status.epoch(), next);
+        clocks.onProposal(next);
+        return database.execute(next.command(limits, members()), Optional.empty());
     }
 
     @Override

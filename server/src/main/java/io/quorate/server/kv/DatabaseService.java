@@ -31,10 +31,13 @@ import io.quorate.kv.v1.ReadVersionRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the calls that read or write data, over every client protocol: limits, sessions,
@@ -47,6 +50,7 @@ public final class DatabaseService {
     private final KvDatabase database;
     private final Watches watches;
     private final Function<ProgramCall, CompletionStage<KvCommand.Run>> programs;
+    private volatile @Nullable WriteGate gate;
 
     /**
      * Creates the handlers.
@@ -60,6 +64,16 @@ public final class DatabaseService {
         this.database = database;
         this.watches = watches;
         this.programs = programs;
+    }
+
+    /** Makes the writes that may set a deadline pass this gate. */
+    public void guardWith(WriteGate writeGate) {
+        gate = writeGate;
+    }
+
+    private <T> CompletionStage<T> gated(Supplier<CompletionStage<T>> proposal) {
+        return Objects.requireNonNull(gate, "a write arrived before the node has started")
+                .pass(proposal);
     }
 
     /** Registers the handlers. */
@@ -102,14 +116,20 @@ public final class DatabaseService {
         if (call.isPresent()) {
             return programCall(call.get(), Commands.session(request));
         }
-        return database.execute(Commands.action(request), Commands.session(request))
-                .thenApply(version -> WriteReply.newBuilder().setVersion(version).build());
+        KvCommand.Action action = Commands.action(request);
+        Optional<SessionCall> session = Commands.session(request);
+        boolean setsDeadline = session.isPresent() || action instanceof KvCommand.OpenSession;
+        CompletionStage<Long> done =
+                setsDeadline
+                        ? gated(() -> database.execute(action, session))
+                        : database.execute(action, session);
+        return done.thenApply(version -> WriteReply.newBuilder().setVersion(version).build());
     }
 
     private CompletionStage<WriteReply> programCall(
             ProgramCall call, Optional<SessionCall> session) {
         return programs.apply(call)
-                .thenCompose(run -> database.run(run, session))
+                .thenCompose(run -> gated(() -> database.run(run, session)))
                 .thenApply(
                         done ->
                                 WriteReply.newBuilder()

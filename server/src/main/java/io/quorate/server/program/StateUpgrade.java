@@ -5,6 +5,8 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.program.TimeToLive;
+import io.quorate.kv.state.ProgramUse;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.kv.ReplicatedDatabase;
@@ -22,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Proposes the {@link VersionedStore#UPGRADE upgrade of the state} once every member supports it.
  * The upgrade rules out a downgrade, since older builds cannot read the new state. So a cluster
- * that is hardly used, with fewer than {@link #POSITION_MIN} applied positions, is left as it is.
+ * that is hardly used, with fewer than {@link #POSITION_MIN} applied positions, is left as it is,
+ * unless it has keys that expire: they may need a time offset just when a member is down.
  */
 @Singleton
 public final class StateUpgrade implements NodeService {
@@ -62,10 +65,16 @@ public final class StateUpgrade implements NodeService {
     public void start() {
         store.addListener(
                 () -> {
-                    if (!store.isUpgraded() && store.appliedPosition() >= POSITION_MIN) {
+                    if (!store.isUpgraded() && isDue()) {
                         task.runWithin(PAUSE_MILLIS);
                     }
                 });
+    }
+
+    private boolean isDue() {
+        ProgramUse expiry = store.programs().used().get(TimeToLive.ID.name());
+        return store.appliedPosition() >= POSITION_MIN
+                || (expiry != null && expiry.members().size() > 1);
     }
 
     private CompletionStage<Long> proposeIfPossible() {

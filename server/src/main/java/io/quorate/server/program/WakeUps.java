@@ -7,6 +7,7 @@ import io.quorate.kv.state.ProgramState;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.kv.WriteGate;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
@@ -28,6 +29,7 @@ public final class WakeUps implements NodeService {
 
     private final ProgramState state;
     private final ReplicatedDatabase database;
+    private final WriteGate gate;
     private final ProgramCommands commands;
     private final Clocks clocks;
     private final DeadlineTask task;
@@ -35,11 +37,13 @@ public final class WakeUps implements NodeService {
     public WakeUps(
             VersionedStore store,
             ReplicatedDatabase database,
+            WriteGate gate,
             ProgramCommands commands,
             Clocks clocks,
             Scheduler scheduler) {
         this.state = store.programs();
         this.database = database;
+        this.gate = gate;
         this.commands = commands;
         this.clocks = clocks;
         this.task =
@@ -86,7 +90,7 @@ public final class WakeUps implements NodeService {
     }
 
     private CompletableFuture<Long> propose(String program, KvCommand.Run command) {
-        return database.execute(command, Optional.empty())
+        return gate.pass(() -> database.execute(command, Optional.empty()))
                 .whenComplete(
                         (version, failure) -> {
                             if (failure != null

@@ -9,6 +9,7 @@ import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.state.TimeOffset;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.kv.FakeEngine;
 import io.quorate.server.kv.FakeKvStore;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.peer.TestPeers;
@@ -35,6 +36,7 @@ class ClocksTest {
             clocks.add(
                     new Clocks(
                             NodeId.of(id),
+                            new FakeEngine(),
                             new VersionedStore(new FakeKvStore()),
                             peer.directory(),
                             peer.scheduler()));
@@ -51,7 +53,7 @@ class ClocksTest {
         assertThat(status(clocks.get(0)).getExplanation()).isEmpty();
         assertThat(status(clocks.get(2)).getExplanation())
                 .containsPattern("the clock of node 3 is (3599|3600) s behind those of most nodes");
-        assertThat(clocks).allMatch(each -> Math.abs(each.commandMillis() - (1_500 + HOUR)) <= 10);
+        assertThat(clocks).allMatch(each -> Math.abs(each.comparedMillis() - (1_500 + HOUR)) <= 10);
     }
 
     @Test
@@ -61,6 +63,7 @@ class ClocksTest {
         Clocks clocks =
                 new Clocks(
                         NodeId.of(1),
+                        new FakeEngine(),
                         new VersionedStore(new FakeKvStore()),
                         first.directory(),
                         first.scheduler());
@@ -77,7 +80,13 @@ class ClocksTest {
         TestPeers.Peer first = peers.start(1, 2 * HOUR);
         VersionedStore store = new VersionedStore(new FakeKvStore());
         apply(store, HistoryRelease.NO_OP, 9 * HOUR);
-        Clocks clocks = new Clocks(NodeId.of(1), store, first.directory(), first.scheduler());
+        Clocks clocks =
+                new Clocks(
+                        NodeId.of(1),
+                        new FakeEngine(),
+                        store,
+                        first.directory(),
+                        first.scheduler());
         clocks.start();
         peers.start(2, 2 * HOUR);
         peers.start(3, 2 * HOUR);
@@ -86,7 +95,7 @@ class ClocksTest {
         apply(store, EIGHT_HOURS_BACK, 9 * HOUR);
         peers.advance(3_000);
 
-        assertThat(clocks.commandMillis()).isBetween(10 * HOUR, 10 * HOUR + 7_000);
+        assertThat(clocks.comparedMillis()).isBetween(10 * HOUR, 10 * HOUR + 7_000);
     }
 
     private static void apply(VersionedStore store, KvCommand.Action action, long timeMillis) {
@@ -100,7 +109,13 @@ class ClocksTest {
         TestPeers.Peer first = peers.start(1, HOUR);
         VersionedStore store = new VersionedStore(new FakeKvStore());
         apply(store, EIGHT_HOURS_BACK, 9 * HOUR);
-        Clocks clocks = new Clocks(NodeId.of(1), store, first.directory(), first.scheduler());
+        Clocks clocks =
+                new Clocks(
+                        NodeId.of(1),
+                        new FakeEngine(),
+                        store,
+                        first.directory(),
+                        first.scheduler());
         clocks.start();
         peers.start(2, HOUR);
         peers.start(3, HOUR);
@@ -111,7 +126,7 @@ class ClocksTest {
         peers.advance(3_000);
 
         assertThat(clocks.aheadMillis().orElseThrow()).isLessThan(-6 * HOUR);
-        assertThat(clocks.commandMillis()).isBetween(9 * HOUR, 9 * HOUR + 7_000);
+        assertThat(clocks.comparedMillis()).isBetween(9 * HOUR, 9 * HOUR + 7_000);
     }
 
     private static StatusReply status(Clocks clocks) {
@@ -130,7 +145,13 @@ class ClocksTest {
                 List.of(
                         new PositionedCommand(
                                 1, new KvCommand(HistoryRelease.NO_OP, Optional.empty(), 1_000))));
-        Clocks clocks = new Clocks(NodeId.of(1), store, ahead.directory(), ahead.scheduler());
+        Clocks clocks =
+                new Clocks(
+                        NodeId.of(1),
+                        new FakeEngine(),
+                        store,
+                        ahead.directory(),
+                        ahead.scheduler());
 
         assertThat(clocks.awaitsComparison()).isTrue();
         assertThat(clocks.comparedMillis()).isEqualTo(1_000);

@@ -47,7 +47,7 @@ final class LoneNode extends FakeEngine implements Scheduler {
         NoTransport transport = new NoTransport();
         Features features = Features.of(store.programs().available(), !config.allowsDowngrade());
         PeerDirectory peers = new PeerDirectory(SELF, features, transport, this);
-        this.clocks = new Clocks(SELF, store, peers, this);
+        this.clocks = new Clocks(SELF, this, store, peers, this);
         this.database =
                 new ReplicatedDatabase(
                         this,

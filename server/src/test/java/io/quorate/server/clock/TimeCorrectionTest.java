@@ -13,6 +13,7 @@ import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.TimeOffset;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.kv.FakeEngine;
 import io.quorate.server.kv.FakeKvStore;
 import io.quorate.server.peer.TestPeers;
 import java.io.IOException;
@@ -120,14 +121,16 @@ class TimeCorrectionTest {
         configs.start(3, START);
         TimeOffset corrected = TimeOffset.NONE.changedTo(5 * MINUTE, 0);
         apply(corrected, START + 5 * MINUTE);
-        Clocks running = new Clocks(NodeId.of(2), store, peer.directory(), peer.scheduler());
+        Clocks running =
+                new Clocks(
+                        NodeId.of(2), new FakeEngine(), store, peer.directory(), peer.scheduler());
         running.start();
         configs.advance(6 * MINUTE);
 
         // A restarted leader has taken the idle time for clocks that came back.
         apply(corrected.changedTo(0, 0), START + 6 * MINUTE);
 
-        assertThat(running.commandMillis()).isEqualTo(START + 6 * MINUTE);
+        assertThat(running.comparedMillis()).isEqualTo(START + 6 * MINUTE);
     }
 
     private void apply(TimeOffset offset, long timeMillis) {

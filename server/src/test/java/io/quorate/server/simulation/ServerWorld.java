@@ -225,7 +225,9 @@ final class ServerWorld implements SimServer {
     private Optional<String> decided(KvCommand.Run run) {
         if (run.program().version() == 2) {
             seen.add(run.program().name());
-            if (run.program().equals(VersionedStore.UPGRADE) && !run.arguments().isEmpty()) {
+            if (run.program().equals(VersionedStore.UPGRADE)
+                    && !run.arguments().isEmpty()
+                    && commonError != CommonError.NONE) {
                 seen.add("correction for " + commonError);
             }
             if (upgraded.size() < size) {

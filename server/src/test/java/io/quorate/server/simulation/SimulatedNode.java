@@ -12,11 +12,13 @@ import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.clock.Clocks;
+import io.quorate.server.clock.DeadlineGate;
 import io.quorate.server.clock.TimeCorrection;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
 import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.disk.DiskFullGuard;
+import io.quorate.server.kv.DatabaseService;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
@@ -53,6 +55,7 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
     private ReplicatedDatabase database;
     private ProgramCommands programs;
     private TimeCorrection correction;
+    private DeadlineGate gate;
     private ConsensusEngine engine;
 
     SimulatedNode(
@@ -81,7 +84,7 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
         NodeId self = host.id();
         PeerDirectory peers = new PeerDirectory(self, features, host.transport(), this);
         MemberPrograms members = new MemberPrograms(peers, store);
-        clocks = new Clocks(self, store, peers, this);
+        clocks = new Clocks(self, engine, store, peers, this);
         database =
                 new ReplicatedDatabase(
                         engine,
@@ -112,6 +115,8 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
         correction =
                 new TimeCorrection(
                         config, engine, store, database, clocks, peers, host.transport(), this);
+        DatabaseService calls = new DatabaseService(database, null, programs::of);
+        gate = new DeadlineGate(config, engine, clocks, correction, calls, this);
         List.of(
                         clocks,
                         disk,
@@ -125,7 +130,7 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
                                 this),
                         correction,
                         new KeyExpiry(engine, store, database, members, clocks, this),
-                        new WakeUps(store, database, programs, clocks, this),
+                        new WakeUps(store, database, gate, programs, clocks, this),
                         new StateUpgrade(config, engine, store, database, peers, this),
                         new HistoryRelease(store, database, engine, this))
                 .forEach(NodeService::start);
@@ -146,7 +151,7 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
                                 world.random().between(1, 2_000))
                         : ProgramCall.of(ServerWorld.PROGRAM);
         programs.of(call)
-                .thenCompose(run -> database.run(run, Optional.empty()))
+                .thenCompose(run -> gate.pass(() -> database.run(run, Optional.empty())))
                 .whenComplete((reply, failure) -> world.answered(host, reply, failure));
     }
 
