@@ -27,8 +27,8 @@ public interface SnapshotStore {
     Optional<SnapshotInfo> current();
 
     /**
-     * Whether the state in the current snapshot is known to be damaged. The engine should then take
-     * another one, even at the same position.
+     * Whether the state in the current snapshot is known to be damaged, since a check or any reader
+     * has found that. The engine should then take another one, even at the same position.
      */
     default boolean isDamaged() {
         return false;
@@ -36,7 +36,8 @@ public interface SnapshotStore {
 
     /**
      * The current snapshot as a stream, to be offered to a peer. A checkpoint is exported first, in
-     * the background: this call starts the export, and returns empty until it has finished.
+     * the background: this call starts the export, and returns empty until it has finished. Also
+     * empty if the snapshot {@linkplain #isDamaged is damaged}.
      */
     default Optional<SnapshotInfo> transferable() {
         return current();

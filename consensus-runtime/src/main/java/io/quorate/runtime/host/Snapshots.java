@@ -172,6 +172,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
                 throw Invariant.violation("a snapshot is offered, and there is none");
             }
             sender.offer(offer.to(), current, codec.encode(offer.message()));
+            // The store offers no damaged snapshot, so the peer waits for the next one.
+            wanted |= store.isDamaged();
         }
         accepted.forEach(offer -> receiver.accept(offer.from(), offer.snapshot()));
         accepted.clear();

@@ -103,17 +103,20 @@ final class CheckpointFiles {
 
     /** Reads all copies, and returns the name of the first that is damaged or missing. */
     Optional<String> firstDamaged(CheckpointIndex index) throws IOException {
-
         for (Copy copy : index.copies()) {
-            String name = name(copy.number());
-            if (!disk.exists(name) || !isIntact(name, copy)) {
-                return Optional.of(name);
+            if (!isIntact(copy)) {
+                return Optional.of(name(copy.number()));
             }
         }
         return Optional.empty();
     }
 
-    private boolean isIntact(String name, Copy copy) throws IOException {
+    /** Reads a copy. One that is missing is not intact. */
+    boolean isIntact(Copy copy) throws IOException {
+        String name = name(copy.number());
+        if (!disk.exists(name)) {
+            return false;
+        }
         try (DiskFile file = disk.open(name, false)) {
             return SnapshotFormat.isIntact(file, 0, copy.size(), copy.crc32c());
         }

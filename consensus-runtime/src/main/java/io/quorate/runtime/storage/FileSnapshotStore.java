@@ -2,14 +2,13 @@ package io.quorate.runtime.storage;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.Providers;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.storage.SnapshotFormat.FileName;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -19,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the snapshots of one group in files. The file with the highest number in its name is the
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * removed after that.
  */
 final class FileSnapshotStore implements SnapshotStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileSnapshotStore.class);
 
     private final Disk disk;
     private final int group;
@@ -40,7 +43,7 @@ final class FileSnapshotStore implements SnapshotStore {
     private @Nullable IncomingSnapshot reception;
     private volatile @Nullable SnapshotExport export;
     private long lastNumber;
-    private boolean isDamaged;
+    private volatile boolean isDamaged;
     private boolean closed;
 
     private FileSnapshotStore(Disk disk, int group, Redundancy redundancy) {
@@ -108,38 +111,12 @@ final class FileSnapshotStore implements SnapshotStore {
         if (newest == null) {
             return;
         }
-        String name = newest.getValue();
-        try (DiskFile file = disk.open(name, false)) {
-            current = check(file, name);
-        }
+        SnapshotCheck check =
+                SnapshotCheck.of(disk, files, group, newest.getValue(), redundancy.isKept());
+        current = check.snapshot();
+        check.damagedFile().ifPresent(name -> foundDamaged(check.snapshot(), name));
         lastNumber = newest.getKey();
         leftovers.addAll(names.headMap(lastNumber).values());
-    }
-
-    private PublishedSnapshot check(DiskFile file, String name) throws IOException {
-        SnapshotInfo info =
-                SnapshotFormat.readHeader(file, group)
-                        .orElseThrow(() -> corrupt(name, 0, "the header of this snapshot"));
-        long offset = SnapshotFormat.stateOffset(info.header().size());
-        isDamaged = !SnapshotFormat.isIntact(file, offset, info.size(), info.crc32c());
-        if (isDamaged && !redundancy.isKept()) {
-            throw corrupt(name, offset, "the state in this snapshot");
-        }
-        Optional<CheckpointIndex> index =
-                isDamaged ? Optional.empty() : SnapshotFormat.readIndex(file, info);
-        Optional<String> damagedCopy =
-                index.isPresent() ? files.firstDamaged(index.get()) : Optional.empty();
-        isDamaged |= damagedCopy.isPresent();
-        if (damagedCopy.isPresent() && !redundancy.isKept()) {
-            throw corrupt(damagedCopy.get(), 0, "this file of a snapshot");
-        }
-        return new PublishedSnapshot(disk, files, name, info, index);
-    }
-
-    private RuntimeException corrupt(String name, long offset, String what) {
-        return new ConsensusError.Corrupt(
-                        disk.description() + "/" + name, offset, what + " is damaged")
-                .asException();
     }
 
     /** Removes older snapshots that a crash has left. */
@@ -175,7 +152,7 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public synchronized boolean isDamaged() {
+    public boolean isDamaged() {
         return isDamaged;
     }
 
@@ -191,27 +168,36 @@ final class FileSnapshotStore implements SnapshotStore {
         return isDamaged ? Optional.empty() : Optional.of(current);
     }
 
-    /** Marks a snapshot as damaged or missing. Ignored if the snapshot is no longer current. */
-    synchronized void foundDamaged(PublishedSnapshot snapshot) {
-        isDamaged |= snapshot == current;
-    }
-
     /**
-     * Verifies the files of a checkpoint whose export has failed, and marks the snapshot as damaged
-     * if any of them is.
+     * The one place where readers report that a file of a snapshot is damaged or missing. If the
+     * current snapshot has that file, it is no longer offered to peers or shared with the next one.
+     * A damaged export is written again.
+     *
+     * @return the damage in words
      */
-    void recheck(PublishedSnapshot snapshot) {
-        try {
-            if (files.firstDamaged(snapshot.index().orElseThrow()).isPresent()) {
-                foundDamaged(snapshot);
-            }
-        } catch (IOException notOpened) {
-            // Failing to open a file does not prove damage. The scrub checks the files again.
+    synchronized String foundDamaged(PublishedSnapshot snapshot, String name) {
+        String damage =
+                "the snapshot at "
+                        + snapshot.info().position()
+                        + " is damaged in "
+                        + disk.description()
+                        + "/"
+                        + name;
+        SnapshotExport running = export;
+        if (running != null && running.stream().equals(Optional.of(snapshot))) {
+            running.cancel();
+        } else if (!isDamaged && current != null && current.has(name)) {
+            isDamaged = true;
+            LOG.warn("{}", damage);
         }
+        return damage;
     }
 
     @Override
     public synchronized Optional<SnapshotInfo> transferable() {
+        if (isDamaged) {
+            return Optional.empty();
+        }
         if (current == null || current.index().isEmpty()) {
             return current();
         }
@@ -219,7 +205,7 @@ final class FileSnapshotStore implements SnapshotStore {
         if (running != null && !running.isOver()) {
             return running.offer();
         }
-        if (!closed && !isDamaged) {
+        if (!closed) {
             export =
                     SnapshotExport.start(
                             this, disk, current, nextName() + AtomicFile.TEMPORARY_SUFFIX);
@@ -387,16 +373,14 @@ final class FileSnapshotStore implements SnapshotStore {
     @Override
     public Bytes read(SnapshotInfo info, long offset, int bytesMax) throws IOException {
         PublishedSnapshot snapshot = acquire(info);
-        try {
+        try (Held file = new HeldSnapshot(this, snapshot, () -> {})) {
             if (snapshot.index().isPresent()) {
                 throw new IOException(
                         "the snapshot at "
                                 + info.position()
                                 + " is a checkpoint, and must be exported");
             }
-            return snapshot.read(offset, bytesMax);
-        } finally {
-            snapshot.release();
+            return file.read(offset, bytesMax);
         }
     }
 
@@ -408,34 +392,22 @@ final class FileSnapshotStore implements SnapshotStore {
         if (running != null && stream != null && stream.info().equals(info)) {
             // An active export delays new snapshots. So only reading the exported checkpoint marks
             // the export as active; holding it does not. See SnapshotExport.isActive.
-            stream.acquire();
-            return new HeldSnapshot(stream, running::touch);
+            return new HeldSnapshot(this, acquireFile(stream), running::touch);
         }
-        return new HeldSnapshot(acquire(info), () -> {});
+        return new HeldSnapshot(this, acquire(info), () -> {});
     }
 
     @Override
     public InputStream open(SnapshotInfo info) throws IOException {
         PublishedSnapshot snapshot = acquire(info);
         if (snapshot.index().isEmpty()) {
-            return new SnapshotInputStream(snapshot);
+            return new SnapshotInputStream(new HeldSnapshot(this, snapshot, () -> {}));
         }
         try {
-            return new CheckpointInputStream(out -> export(snapshot, out));
+            return new CheckpointInputStream(out -> CheckpointExport.write(this, snapshot, out));
         } catch (IOException e) {
             snapshot.release();
             throw e;
-        }
-    }
-
-    private void export(PublishedSnapshot acquired, OutputStream out) throws IOException {
-        try {
-            CheckpointIndex index = acquired.index().orElseThrow();
-            Providers.checkpointFormats()
-                    .named(index.format())
-                    .export(acquired.info().position(), files.paths(index), out);
-        } finally {
-            acquired.release();
         }
     }
 
@@ -451,8 +423,16 @@ final class FileSnapshotStore implements SnapshotStore {
         if (snapshot == null || !snapshot.info().equals(info)) {
             throw new IOException("the snapshot at " + info.position() + " is no longer there");
         }
-        snapshot.acquire();
-        return snapshot;
+        return acquireFile(snapshot);
+    }
+
+    private PublishedSnapshot acquireFile(PublishedSnapshot snapshot) throws IOException {
+        try {
+            snapshot.acquire();
+            return snapshot;
+        } catch (NoSuchFileException e) {
+            throw new IOException(foundDamaged(snapshot, snapshot.name()) + ": it is missing", e);
+        }
     }
 
     private void checkOpen() throws IOException {

@@ -73,6 +73,12 @@ final class PublishedSnapshot {
         return name;
     }
 
+    /** Whether the file with this name is a part of this snapshot. */
+    boolean has(String file) {
+        return name.equals(file)
+                || copies().stream().anyMatch(copy -> files.name(copy.number()).equals(file));
+    }
+
     SnapshotInfo info() {
         return info;
     }
@@ -128,7 +134,7 @@ final class PublishedSnapshot {
             throw new IOException("the snapshot at " + info.position() + " is closed");
         }
         if (open.read(at, ByteBuffer.wrap(chunk)) < length) {
-            throw new IOException("the snapshot at " + info.position() + " has lost its end");
+            throw new IOException("it has lost its end");
         }
         return Bytes.wrap(chunk);
     }

@@ -101,9 +101,6 @@ final class SnapshotExport {
                     "the snapshot at {} cannot be exported for a peer: {}",
                     checkpoint.info().position(),
                     failure.getMessage());
-            if (!(failure instanceof DiskFullException)) {
-                store.recheck(checkpoint);
-            }
         }
     }
 

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
-import java.util.zip.CRC32C;
 
 /**
  * Reads the state in a snapshot file. If the checksum is wrong, reading throws instead of reporting
@@ -14,18 +13,14 @@ final class SnapshotInputStream extends InputStream {
 
     private static final int CHUNK_BYTES = 64 << 10;
 
-    private final PublishedSnapshot snapshot;
-    private final CRC32C crc = new CRC32C();
+    private final HeldSnapshot snapshot;
     private Bytes chunk = Bytes.EMPTY;
     private int taken;
     private long read;
     private boolean closed;
 
-    /**
-     * Creates a stream that takes over the already acquired {@code snapshot}, and releases it in
-     * {@link #close}.
-     */
-    SnapshotInputStream(PublishedSnapshot snapshot) {
+    /** Creates a stream that closes {@code snapshot} in {@link #close}. */
+    SnapshotInputStream(HeldSnapshot snapshot) {
         this.snapshot = snapshot;
     }
 
@@ -59,13 +54,6 @@ final class SnapshotInputStream extends InputStream {
         chunk = snapshot.read(read, CHUNK_BYTES);
         taken = 0;
         read += chunk.size();
-        chunk.update(crc);
-        if (chunk.isEmpty() && (int) crc.getValue() != snapshot.info().crc32c()) {
-            throw new IOException(
-                    "the snapshot at "
-                            + snapshot.info().position()
-                            + " is damaged: its checksum is wrong");
-        }
         return !chunk.isEmpty();
     }
 
@@ -73,7 +61,7 @@ final class SnapshotInputStream extends InputStream {
     public void close() throws IOException {
         if (!closed) {
             closed = true;
-            snapshot.release();
+            snapshot.close();
         }
     }
 }

@@ -154,15 +154,15 @@ final class SnapshotScrub {
                             && !SnapshotFormat.readHeader(file, store.group())
                                     .equals(Optional.of(snapshot.info()));
             if (lostHeader || !readNextPart(file, pass)) {
-                store.foundDamaged(snapshot);
+                store.foundDamaged(snapshot, name);
             }
         } catch (FileSystemException notOpened) {
             // Missing permissions or file descriptors are not damage.
             if (notOpened instanceof NoSuchFileException) {
-                store.foundDamaged(snapshot);
+                store.foundDamaged(snapshot, name);
             }
         } catch (IOException unreadable) {
-            store.foundDamaged(snapshot);
+            store.foundDamaged(snapshot, name);
         }
         return pass.offset - before;
     }

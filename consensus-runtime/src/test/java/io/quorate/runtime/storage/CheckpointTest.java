@@ -255,6 +255,61 @@ class CheckpointTest {
         assertThat(store.isExporting()).isFalse();
     }
 
+    @Test
+    void anyReaderFindsDamageThatTheFormatMissesAndTheNextCheckpointIsSound() throws IOException {
+        FileSnapshotStore store = open(FileDisk.in(directory));
+        Checkpoint.Part[] files = {file("a"), file("b")};
+        take(store, 1, files);
+        Path copy = directory.resolve(copies(FileDisk.in(directory)).get(1));
+        Files.writeString(copy, "x".repeat(1_000));
+
+        assertThatThrownBy(() -> read(store)).hasMessageContaining(copy.toString());
+
+        assertThat(store.isDamaged()).isTrue();
+        take(store, 2, files);
+        assertThat(read(store)).isEqualTo("a".repeat(1_000) + "b".repeat(1_000));
+        assertThat(store.isDamaged()).isFalse();
+    }
+
+    @Test
+    void damageInAReplacedCheckpointCountsIfTheCurrentOneSharesTheFile() throws IOException {
+        FileSnapshotStore store = open(FileDisk.in(directory));
+        Checkpoint.Part kept = file("a");
+        take(store, 1, kept);
+        PublishedSnapshot replaced = store.toCheck().orElseThrow();
+        replaced.acquire();
+        take(store, 2, kept);
+        Files.writeString(directory.resolve(copies(FileDisk.in(directory)).get(0)), "x");
+
+        assertThatThrownBy(
+                        () ->
+                                CheckpointExport.write(
+                                        store, replaced, OutputStream.nullOutputStream()))
+                .hasMessageContaining("is damaged");
+
+        assertThat(store.isDamaged()).isTrue();
+    }
+
+    @Test
+    void aDamagedExportIsWrittenAgain() throws IOException {
+        Disk disk = FileDisk.in(directory);
+        FileSnapshotStore store = open(disk);
+        take(store, 1, file("a"));
+        await(() -> store.transferable().isPresent());
+        SnapshotInfo stream = store.transferable().orElseThrow();
+        for (String name : disk.list()) {
+            if (name.endsWith(AtomicFile.TEMPORARY_SUFFIX)) {
+                Files.write(directory.resolve(name), new byte[10_000]);
+            }
+        }
+
+        assertThatThrownBy(() -> read(store, stream)).hasMessageContaining("checksum is wrong");
+
+        await(() -> store.transferable().isPresent());
+        assertThat(read(store, stream)).isEqualTo("a".repeat(1_000));
+        assertThat(store.isDamaged()).isFalse();
+    }
+
     private static void await(BooleanSupplier condition) {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         while (!condition.getAsBoolean()) {
