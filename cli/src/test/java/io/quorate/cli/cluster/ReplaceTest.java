@@ -15,9 +15,14 @@ import io.quorate.server.digest.StateReceiver;
 import io.quorate.server.node.NodeRejoin;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.peer.PeerConnections;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +72,44 @@ class ReplaceTest {
                 assertStopsForLostData(cluster);
             }
         }
+    }
+
+    @Test
+    void aDamagedCheckpointOfTheLeaderCostsOneAttemptAndLeavesNoFiles() throws Exception {
+        try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
+            Files.writeString(
+                    cluster.folder().config(),
+                    "[kv.rocksdb]\ncheckpoint_bytes_min = \"0B\"\n[storage.wal]\nscrub_share = 0\n",
+                    StandardOpenOption.APPEND);
+            cluster.start(1, 2, 3);
+            cluster.ok("kv", "put", "before", "1");
+            cluster.ok("kv", "put", "after", "2");
+            cluster.kill(3);
+            cluster.wipe(3);
+            demoteByAnInterruptedCommand(cluster);
+            cluster.ok("cluster", "snapshot", "--node", Integer.toString(cluster.leader()));
+            Path log = cluster.config(cluster.leader()).dataDirectory().resolve("consensus");
+            List<Path> copies = list(log, "snapshot-*-file-*");
+            assertThat(copies).isNotEmpty();
+            for (Path copy : copies) {
+                Files.write(copy, new byte[1], StandardOpenOption.APPEND);
+            }
+
+            new NodeRejoin(cluster.config(3)).beforeStart();
+
+            assertThat(copies).noneMatch(Files::exists);
+            assertThat(list(cluster.config(3).dataDirectory(), "set-aside-*")).isEmpty();
+            cluster.start(3);
+            assertVotesAgain(cluster);
+        }
+    }
+
+    private static List<Path> list(Path folder, String glob) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, glob)) {
+            files.forEach(found::add);
+        }
+        return found;
     }
 
     @Test

@@ -4,11 +4,13 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.NodeId;
+import io.quorate.api.SnapshotStore;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.status.ConcernKind;
@@ -18,19 +20,21 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a concern if this node's snapshots fail, or will fail for lack of space, since its log
  * then grows until the disk is full. Also retries a failed snapshot, because the engine would only
- * try again after many more log entries.
+ * try again after many more log entries. A damaged snapshot is reported and replaced likewise.
  */
 @Singleton
 @Replicated
 final class SnapshotWatch implements NodeService, StatusPart {
 
     private static final long SPACE_PERIOD_MILLIS = 1_000;
+    private static final long DAMAGE_PERIOD_MILLIS = 1_000;
     private static final long SIZE_PERIOD_MILLIS = 10_000;
 
     /**
@@ -49,10 +53,12 @@ final class SnapshotWatch implements NodeService, StatusPart {
     private final ConsensusEngine engine;
     private final LongSupplier spareBytes;
     private final LongSupplier stateBytes;
+    private final BooleanSupplier findsDamage;
     private final Scheduler scheduler;
 
     private volatile long knownStateBytes;
     private volatile boolean isCramped;
+    private volatile boolean isDamaged;
     private volatile @Nullable Failure failure;
 
     /**
@@ -66,11 +72,17 @@ final class SnapshotWatch implements NodeService, StatusPart {
     @Inject
     SnapshotWatch(
             NodeId self,
-            ConsensusEngine engine,
+            SwitchableEngine engine,
             StoredGroup log,
             KvStore store,
             Scheduler scheduler) {
-        this(self, engine, log.storage()::spareBytes, () -> bytesOf(store), scheduler);
+        this(
+                self,
+                engine,
+                log.storage()::spareBytes,
+                () -> bytesOf(store),
+                () -> hasDamagedSnapshot(engine),
+                scheduler);
     }
 
     SnapshotWatch(
@@ -78,12 +90,21 @@ final class SnapshotWatch implements NodeService, StatusPart {
             ConsensusEngine engine,
             LongSupplier spareBytes,
             LongSupplier stateBytes,
+            BooleanSupplier findsDamage,
             Scheduler scheduler) {
         this.self = self;
         this.engine = engine;
         this.spareBytes = spareBytes;
         this.stateBytes = stateBytes;
+        this.findsDamage = findsDamage;
         this.scheduler = scheduler;
+    }
+
+    private static boolean hasDamagedSnapshot(SwitchableEngine engine) {
+        return engine.generation()
+                .map(engine::snapshots)
+                .filter(SnapshotStore::isDamaged)
+                .isPresent();
     }
 
     private static long bytesOf(KvStore store) {
@@ -107,6 +128,16 @@ final class SnapshotWatch implements NodeService, StatusPart {
         // files, even a checkpoint shares none with the previous checkpoint.
         scheduler.everyBlocking(
                 SPACE_PERIOD_MILLIS, () -> isCramped = spareBytes.getAsLong() < knownStateBytes);
+        scheduler.everyBlocking(DAMAGE_PERIOD_MILLIS, this::checkForDamage);
+    }
+
+    private void checkForDamage() {
+        boolean wasDamaged = isDamaged;
+        isDamaged = findsDamage.getAsBoolean();
+        // If this snapshot fails, it is retried like any other.
+        if (isDamaged && !wasDamaged) {
+            engine.snapshot();
+        }
     }
 
     private void onEvent(EngineEvent event) {
@@ -170,8 +201,20 @@ final class SnapshotWatch implements NodeService, StatusPart {
             StatusPart.concern(
                     status,
                     ConcernKind.SNAPSHOT_FAILURE,
-                    "the snapshots of node " + self + " fail (" + known.detail() + ")",
+                    "the snapshots of node "
+                            + self
+                            + " fail ("
+                            + known.detail()
+                            + ")"
+                            + (isDamaged ? ", and its last one is damaged" : ""),
                     "remove the cause, and take a snapshot",
+                    COMMAND);
+        } else if (isDamaged) {
+            StatusPart.concern(
+                    status,
+                    ConcernKind.SNAPSHOT_FAILURE,
+                    "the snapshot of node " + self + " is damaged; its log names the file",
+                    "check its disk; if the node does not replace the snapshot by itself, take one",
                     COMMAND);
         }
     }

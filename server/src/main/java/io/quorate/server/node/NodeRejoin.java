@@ -5,7 +5,9 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.Providers;
 import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
+import io.quorate.api.support.DirectoryLock;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
@@ -23,6 +25,7 @@ import io.quorate.server.observe.RepairProbes;
 import io.quorate.server.peer.PeerConnections;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -41,6 +44,9 @@ public final class NodeRejoin {
     private final NodeConfig config;
     private final NodeFolder folder;
     private final RepairProbes probes;
+
+    /** Whether the leader has sent a join point, but its state did not arrive. */
+    private boolean hasTransferFailed;
 
     public NodeRejoin(NodeConfig config) {
         this.config = config;
@@ -62,7 +68,7 @@ public final class NodeRejoin {
      * cluster has made it a learner. Does nothing for a node that has a log, or that the config
      * lists as a learner.
      */
-    public void beforeStart() {
+    public void beforeStart() throws InterruptedException {
         boolean votes =
                 config.members().stream()
                         .anyMatch(member -> member.id().equals(config.self()) && member.isVoter());
@@ -71,8 +77,10 @@ public final class NodeRejoin {
         }
         List<StatusReply> statuses = MemberStatuses.of(config);
         // Make only one attempt to join, without retries: the node may have lost no data, and can
-        // then start without joining.
-        if (!isLearner(statuses) || !joinOnce(statuses)) {
+        // then start without joining. But once a leader has begun to send, another attempt will do.
+        boolean hasJoined =
+                isLearner(statuses) && (joinOnce(statuses) || (hasTransferFailed && join()));
+        if (!hasJoined) {
             // Create the storage for the cluster's first engine. The config may name a later
             // engine, and peers would refuse a storage that was created for that one.
             statuses.stream()
@@ -216,12 +224,24 @@ public final class NodeRejoin {
                     Node.GROUP,
                     Engines.onClassPath(config::engineSettings),
                     receiver::copyTo);
-        } catch (KvFailure e) {
-            // Delete the incomplete storage. Otherwise each retry would set it aside like the
-            // node's old files, and incomplete storages would pile up.
-            storages().destroy(config.storageContext(engine));
+        } catch (IOException | RuntimeException e) {
+            hasTransferFailed = true;
+            try {
+                discard(config.storageContext(engine));
+            } catch (IOException | RuntimeException notDiscarded) {
+                e.addSuppressed(notDiscarded);
+            }
             throw e;
         }
+    }
+
+    /**
+     * Deletes an incomplete storage. If any of its files stayed, each retry would set them aside
+     * like the node's old files.
+     */
+    private void discard(StorageContext context) throws IOException {
+        storages().destroy(context);
+        Files.deleteIfExists(context.directory().resolve(DirectoryLock.NAME));
     }
 
     private Storage open(String engine) {

@@ -22,8 +22,15 @@ class SnapshotWatchTest {
     private final List<EngineListener> listeners = new ArrayList<>();
     private final List<CompletableFuture<Long>> requests = new ArrayList<>();
     private long spareBytes = 1_000;
+    private boolean isDamaged;
     private final SnapshotWatch watch =
-            new SnapshotWatch(NodeId.of(1), engine(), () -> spareBytes, () -> 500, scheduler);
+            new SnapshotWatch(
+                    NodeId.of(1),
+                    engine(),
+                    () -> spareBytes,
+                    () -> 500,
+                    () -> isDamaged,
+                    scheduler);
 
     /** An engine that only collects listeners and requests for snapshots. */
     private ConsensusEngine engine() {
@@ -67,6 +74,17 @@ class SnapshotWatchTest {
         scheduler.advance(1_000);
         assertThat(concerns()).containsExactly("snapshot-room");
         spareBytes = 500;
+        scheduler.advance(1_000);
+        assertThat(concerns()).isEmpty();
+    }
+
+    @Test
+    void aDamagedSnapshotIsAConcernUntilTheOneThatItCausesHasReplacedIt() {
+        isDamaged = true;
+        scheduler.advance(3_000);
+        assertThat(concerns()).containsExactly("snapshot-failure");
+        assertThat(requests).hasSize(1);
+        isDamaged = false;
         scheduler.advance(1_000);
         assertThat(concerns()).isEmpty();
     }

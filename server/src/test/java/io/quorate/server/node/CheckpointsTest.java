@@ -144,6 +144,40 @@ class CheckpointsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"raft, 1GiB, true", "paxos, 0B, false"})
+    void aLaggingNodeCatchesUpAlthoughNoScrubFindsTheDamageOfTheSnapshots(
+            String engine, String checkpointBytesMin, boolean repairs) throws IOException {
+        try (TestNodes nodes =
+                start(
+                        3,
+                        engine,
+                        "kv.rocksdb.checkpoint_bytes_min=" + checkpointBytesMin,
+                        "storage.wal.repair=" + repairs,
+                        "storage.wal.scrub_share=0")) {
+            write(nodes, "first");
+            TestNodes.await(() -> isUpgraded(nodes));
+            int lagging = nodes.follower();
+            nodes.stop(lagging);
+            write(nodes, "second");
+            for (int id : List.of(nodes.leader(), nodes.follower())) {
+                assertHas(nodes, id, "second");
+                try (KvAdmin admin = KvAdmin.create(at(nodes, id))) {
+                    admin.snapshotAt(nodes.address(id));
+                }
+                for (Path file : files(id, "consensus", "snapshot-")) {
+                    byte[] bytes = Files.readAllBytes(file);
+                    bytes[bytes.length - 1] ^= 1;
+                    Files.write(file, bytes);
+                }
+            }
+
+            nodes.start(lagging);
+
+            assertHas(nodes, lagging, "second");
+        }
+    }
+
     @Test
     void aSingleMemberRepairsItsStoreAndItsSnapshotFromEachOther() throws IOException {
         try (TestNodes nodes = start(1, "raft")) {
