@@ -55,13 +55,24 @@ final class SealProposer {
         EngineStatus status = running.status();
         // The status has the generation's final membership only once it shows Seal.Close as decided
         // and applied.
-        if (Math.min(status.decided(), status.applied()) < closing.position()) {
+        if (Math.min(status.decided(), status.applied()) < closing.position()
+                || areMembersChanging()) {
             // An idle engine may be slow to refresh its status, so give it a no-op to decide.
             proposeBlankIfIdle();
         } else if (status.leading() || nowNanos - waitingSinceNanos > LEADER_TIMEOUT_NANOS) {
             waitingSinceNanos = nowNanos;
             propose(ending(closing, status));
         }
+    }
+
+    /**
+     * Whether the engine shows a membership that is not decided yet; Raft numbers them by their
+     * positions. The old engine would complete that change after {@link Seal.Open}, and then stop
+     * serving members that the next generation needs, before they have learned of it.
+     */
+    private boolean areMembersChanging() {
+        EngineStatus own = running.engine().status();
+        return own.decided() < own.membership().version();
     }
 
     /**
