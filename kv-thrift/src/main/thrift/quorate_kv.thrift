@@ -141,6 +141,13 @@ struct QueryReply {
   1: binary reply
 }
 
+// Asks whether the node would propose a write, and changes nothing. It is never forwarded. The
+// reply's bytes name the node and its cluster. Nodes use it for their health checks.
+struct DryRun {
+  // The program that the write would call; empty for a plain write.
+  1: string program
+}
+
 struct WriteRequest {
   1: optional Put put
   2: optional Delete delete_
@@ -151,6 +158,7 @@ struct WriteRequest {
   7: optional EndSession end_session
   9: optional ProgramCall program_call
   10: optional ExpiringPut expiring_put
+  11: optional DryRun dry_run
   // Makes the write part of a session. A repeated write with the same session and sequence number
   // takes effect only once.
   8: optional SessionCall session

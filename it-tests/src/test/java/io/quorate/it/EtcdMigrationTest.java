@@ -20,6 +20,10 @@ import io.quorate.server.access.TokenText;
 import io.quorate.server.access.UsersText;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code quorate migrate etcd}, with another cluster in the place of etcd. */
 @Timeout(120)
 class EtcdMigrationTest {
+
+    private final HttpClient http = HttpClient.newHttpClient();
 
     /** More than the first pages hold. */
     private static final int KEYS = 200;
@@ -80,6 +86,14 @@ class EtcdMigrationTest {
                                         "60"),
                                 Stream.of(options))
                         .toArray(String[]::new));
+    }
+
+    private String readiness() {
+        HttpRequest probe =
+                HttpRequest.newBuilder(URI.create("http://" + target.address(0) + "/readyz"))
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .build();
+        return http.sendAsync(probe, HttpResponse.BodyHandlers.ofString()).join().body();
     }
 
     /** Runs a migration that tells a listener the number of each page that it has copied. */
@@ -183,8 +197,10 @@ class EtcdMigrationTest {
                                         }))
                 .hasMessage("killed");
         assertThatThrownBy(() -> to.from("\0")).hasMessageStartingWith("UNAVAILABLE");
+        EtcdCluster.await(() -> readiness().contains("an import has not finished"));
         assertThat(migrate("--from", source.address(0)).exit()).isZero();
         assertThat(to.from("\0").getKvsList()).isEqualTo(from.from("\0").getKvsList());
+        EtcdCluster.await(() -> readiness().equals("ok\n"));
     }
 
     @Test

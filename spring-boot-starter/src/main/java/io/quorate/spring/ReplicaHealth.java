@@ -46,9 +46,16 @@ record ReplicaHealth(String status, Map<String, Object> details) {
         if (!status.membership().contains(status.node())) {
             return Optional.of("is not a member");
         }
-        if (status.leader().isEmpty()) {
-            return Optional.of("knows no leader");
-        }
+        // The read waits for an election, as a command does.
+        return readProblem(replica)
+                .map(
+                        problem ->
+                                replica.engine().status().leader().isEmpty()
+                                        ? "knows no leader"
+                                        : problem);
+    }
+
+    private static Optional<String> readProblem(Replica replica) {
         return replica.read(Optional::<String>empty)
                 .toCompletableFuture()
                 .exceptionally(

@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd;
 
 import io.quorate.kv.etcd.json.JsonGateway;
+import io.quorate.kv.etcd.program.EtcdProgram;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.etcd.store.StoreCounts;
@@ -9,7 +10,9 @@ import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndGauge;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.WriteObstacle;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.ToLongFunction;
 
@@ -18,6 +21,12 @@ import java.util.function.ToLongFunction;
  * closes it.
  */
 final class EtcdFrontEnd implements KvFrontEnd {
+
+    private static final WriteObstacle IMPORTING =
+            new WriteObstacle(
+                    WriteObstacle.Kind.REFUSED,
+                    "etcd's API refuses all requests, since an import has not finished",
+                    "wait for it; if it was interrupted, run 'quorate migrate' again");
 
     private final EtcdStore store;
     private final EtcdServices services;
@@ -38,6 +47,16 @@ final class EtcdFrontEnd implements KvFrontEnd {
     @Override
     public OptionalInt openConnections() {
         return server.openConnections();
+    }
+
+    @Override
+    public Optional<String> program() {
+        return Optional.of(EtcdProgram.NAME);
+    }
+
+    @Override
+    public Optional<WriteObstacle> obstacle() {
+        return store.counts().isImporting() ? Optional.of(IMPORTING) : Optional.empty();
     }
 
     @Override

@@ -3,11 +3,19 @@ package io.quorate.kv.etcd;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.CallOptions;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.stub.ClientCalls;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.v3.PutRequest;
 import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeResponse;
+import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
@@ -16,6 +24,7 @@ import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.v1.StatusReply;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -23,19 +32,24 @@ import java.net.Socket;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The front end on a store that answers when the test lets it. */
 @Timeout(120)
 class EtcdFrontEndTest {
 
+    private volatile BooleanSupplier hasGivenUp = () -> false;
     private final CountDownLatch received = new CountDownLatch(1);
     private final CompletableFuture<PutResponse> reply = new CompletableFuture<>();
 
-    @Test
-    void shutdownFinishesAnOpenJsonCall() throws Exception {
+    private KvFrontEnd frontEnd(KvNode node) {
         FrontEndContext context =
                 new FrontEndContext(
                         "localhost:0",
@@ -46,7 +60,96 @@ class EtcdFrontEndTest {
                             throw new UnsupportedOperationException();
                         },
                         false);
-        KvFrontEnd frontEnd = new EtcdFrontEnd(context, new OpenNode(), heldStore());
+        return new EtcdFrontEnd(context, node, heldStore());
+    }
+
+    private static String ask(KvFrontEnd frontEnd, String line, String body) throws IOException {
+        try (Socket socket =
+                send(
+                        frontEnd,
+                        line
+                                + " HTTP/1.0\r\nContent-Length: "
+                                + body.length()
+                                + "\r\n\r\n"
+                                + body)) {
+            return readUntilClosed(socket);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DISK_FULL,503,NOSPACE", "FORWARDING,200,alarms"})
+    void everyHealthCheckNamesWhatStopsWrites(WriteObstacle.Kind kind, int healthCode, String alarm)
+            throws IOException {
+        OpenNode node = new OpenNode();
+        node.obstacle = Optional.of(new WriteObstacle(kind, "the cause", "the way out"));
+        String text = "the cause; the way out";
+        try (KvFrontEnd frontEnd = frontEnd(node)) {
+            assertThat(ask(frontEnd, "GET /readyz", "")).contains(" 503 ", text);
+            assertThat(ask(frontEnd, "GET /health", ""))
+                    .contains(" " + healthCode + " ", "\"false\"", text);
+            assertThat(ask(frontEnd, "POST /v3/kv/range", "{\"key\":\"aGVhbHRo\"}")).contains(text);
+            assertThat(ask(frontEnd, "POST /v3/maintenance/alarm", "{}")).contains(alarm);
+            assertThat(ask(frontEnd, "POST /v3/kv/range", "{\"key\":\"aGVh\"}")).contains(" 200 ");
+            assertThat(ask(frontEnd, "GET /livez", "")).contains(" 200 ");
+
+            node.obstacle = Optional.empty();
+
+            assertThat(ask(frontEnd, "GET /readyz", "")).contains(" 200 ");
+            assertThat(ask(frontEnd, "POST /v3/kv/range", "{\"key\":\"aGVhbHRo\"}"))
+                    .contains(" 200 ");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try") // The socket is only there to be closed.
+    void storeLearnsThatAJsonClientHasClosedItsConnection() throws Exception {
+        try (KvFrontEnd frontEnd = frontEnd(new OpenNode())) {
+            try (Socket client = send(frontEnd, "POST /v3/kv/put HTTP/1.1\r\n\r\n")) {
+                received.await();
+                assertThat(hasGivenUp.getAsBoolean()).isFalse();
+            }
+            awaitGivingUp(frontEnd);
+        }
+    }
+
+    @Test
+    void storeLearnsThatAGrpcClientHasCancelled() throws Exception {
+        try (KvFrontEnd frontEnd = frontEnd(new OpenNode())) {
+            ManagedChannel channel =
+                    Grpc.newChannelBuilder(frontEnd.address(), InsecureChannelCredentials.create())
+                            .build();
+            try {
+                PutRequest put = PutRequest.getDefaultInstance();
+                Future<?> call =
+                        ClientCalls.futureUnaryCall(
+                                channel.newCall(
+                                        EtcdMethod.describe(
+                                                "KV/Put", put, PutResponse.getDefaultInstance()),
+                                        CallOptions.DEFAULT),
+                                put);
+                received.await();
+                assertThat(hasGivenUp.getAsBoolean()).isFalse();
+
+                call.cancel(true);
+
+                awaitGivingUp(frontEnd);
+            } finally {
+                channel.shutdownNow();
+            }
+        }
+    }
+
+    private void awaitGivingUp(KvFrontEnd frontEnd) throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(50);
+        while (!hasGivenUp.getAsBoolean()) {
+            assertThat(System.nanoTime() - deadline).as("waited in vain").isNegative();
+            ask(frontEnd, "GET /livez", "");
+        }
+    }
+
+    @Test
+    void shutdownFinishesAnOpenJsonCall() throws Exception {
+        KvFrontEnd frontEnd = frontEnd(new OpenNode());
         // The read also loads the classes that print replies, before the grace period begins.
         try (Socket idle = send(frontEnd, "POST /v3/kv/range HTTP/1.1\r\n\r\n");
                 Socket open = send(frontEnd, "POST /v3/kv/put HTTP/1.1\r\n\r\n")) {
@@ -74,12 +177,14 @@ class EtcdFrontEndTest {
                         (store, method, arguments) ->
                                 switch (method.getName()) {
                                     case "put" -> {
+                                        hasGivenUp = (BooleanSupplier) arguments[1];
                                         received.countDown();
                                         yield reply;
                                     }
                                     case "range" ->
                                             CompletableFuture.completedFuture(
                                                     RangeResponse.getDefaultInstance());
+                                    case "header" -> ResponseHeader.getDefaultInstance();
                                     case "close" ->
                                             reply.completeExceptionally(EtcdException.stopped());
                                     default ->
@@ -101,6 +206,13 @@ class EtcdFrontEndTest {
 
     /** A node without users. */
     private static final class OpenNode implements KvNode {
+        volatile Optional<WriteObstacle> obstacle = Optional.empty();
+
+        @Override
+        public CompletableFuture<Optional<WriteObstacle>> writeObstacle() {
+            return CompletableFuture.completedFuture(obstacle);
+        }
+
         @Override
         public KvService service() {
             throw new UnsupportedOperationException();

@@ -10,6 +10,7 @@ import io.quorate.kv.v1.ErrorDetail;
 import java.io.IOException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,6 +118,10 @@ final class GrpcErrors {
         @Nullable Throwable cause = status.getCause();
         if (cause instanceof UnresolvedAddressException) {
             return "the host of " + node + " is not known";
+        }
+        // Netty wraps the failure of a TLS handshake.
+        if (cause != null && cause.getCause() instanceof SSLException tls) {
+            return "TLS: " + tls.getMessage();
         }
         @Nullable String causeMessage = cause instanceof IOException ? cause.getMessage() : null;
         @Nullable String reason = causeMessage == null ? status.getDescription() : causeMessage;

@@ -16,6 +16,7 @@ import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
+import io.quorate.kv.protocol.KvNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -119,7 +120,7 @@ public final class GrpcFrontEnd implements KvFrontEnd {
             EventLoops.stop(threads);
             throw context.bindFailure(e.getCause() == null ? e : e.getCause());
         }
-        setServing(context.node().map(node -> node.servingState().isServing()).orElse(true));
+        setServing(context.node().map(KvNode::takesWrites).orElse(true));
     }
 
     /** Sets the health status of the server, and of each of its services. */

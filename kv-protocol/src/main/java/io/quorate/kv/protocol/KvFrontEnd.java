@@ -1,6 +1,7 @@
 package io.quorate.kv.protocol;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Serves a node's clients over one protocol. */
@@ -17,6 +18,19 @@ public interface KvFrontEnd extends AutoCloseable {
         return OptionalInt.empty();
     }
 
+    /** The program that this protocol's writes call. The node checks that it can be called. */
+    default Optional<String> program() {
+        return Optional.empty();
+    }
+
+    /**
+     * Why this front end refuses all writes for a reason of its own; empty if it does not. It
+     * becomes part of {@link KvNode#writeObstacle} and of the status. Must be cheap.
+     */
+    default Optional<WriteObstacle> obstacle() {
+        return Optional.empty();
+    }
+
     /** The metrics that only this protocol has. Called once. */
     default List<FrontEndGauge> gauges() {
         return List.of();
@@ -29,8 +43,8 @@ public interface KvFrontEnd extends AutoCloseable {
     default void tellNotServing() {}
 
     /**
-     * Makes the health checks report whether the node is {@link ServingState#isServing serving}
-     * now. Not called after {@link #tellNotServing}.
+     * Makes the health checks report whether the node {@link KvNode#takesWrites takes writes} now.
+     * Not called after {@link #tellNotServing}.
      */
     default void setServing(boolean serving) {}
 

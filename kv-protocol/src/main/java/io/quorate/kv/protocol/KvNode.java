@@ -7,6 +7,7 @@ import io.quorate.kv.ProgramCall;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.v1.StatusReply;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -48,6 +49,30 @@ public interface KvNode {
      */
     default ServingState servingState() {
         return ServingState.SERVING;
+    }
+
+    /**
+     * Like {@link #servingState}, but waits for the outcome of an election, as a write does, for a
+     * few seconds at most. So a health check does not fail at each change of the leader.
+     */
+    default CompletableFuture<ServingState> settledServingState() {
+        return CompletableFuture.completedFuture(servingState());
+    }
+
+    /**
+     * Why a write through this front end would fail even if the node is {@link
+     * ServingState#isServing serving}; empty if it would work. A health check passes only if both
+     * are fine. The future is complete, except for a few seconds after the node's start, and never
+     * fails. Cheap enough to call for each request.
+     */
+    default CompletableFuture<Optional<WriteObstacle>> writeObstacle() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /** Whether the node is serving, and is known to have no {@link #writeObstacle}. */
+    default boolean takesWrites() {
+        CompletableFuture<Optional<WriteObstacle>> obstacle = writeObstacle();
+        return servingState().isServing() && obstacle.isDone() && obstacle.join().isEmpty();
     }
 
     /**

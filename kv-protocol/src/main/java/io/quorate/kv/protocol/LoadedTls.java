@@ -8,9 +8,11 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class LoadedTls {
 
     private static final char[] NO_PASSWORD = {};
+
+    /** The extended key usages {@code clientAuth} and {@code anyExtendedKeyUsage}. */
+    private static final List<String> CLIENT_USAGES = List.of("1.3.6.1.5.5.7.3.2", "2.5.29.37.0");
 
     private final List<X509Certificate> chain;
     private final KeyManager[] keyManagers;
@@ -105,6 +110,18 @@ public final class LoadedTls {
     /** This side's certificate, if it has one. */
     Optional<X509Certificate> own() {
         return chain.stream().findFirst();
+    }
+
+    /**
+     * Whether this side's certificate has extended key usages, and {@code clientAuth} is not one.
+     */
+    public boolean lacksClientAuth() {
+        try {
+            List<String> usages = chain.isEmpty() ? null : chain.get(0).getExtendedKeyUsage();
+            return usages != null && Collections.disjoint(usages, CLIENT_USAGES);
+        } catch (CertificateParsingException e) {
+            return true;
+        }
     }
 
     /** The key managers for this side's certificate; empty without one. */

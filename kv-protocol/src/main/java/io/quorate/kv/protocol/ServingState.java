@@ -29,7 +29,7 @@ public enum ServingState {
         return phrase;
     }
 
-    /** Whether the node passes health checks. */
+    /** Whether the node has a leader to serve with. See also {@link KvNode#takesWrites}. */
     public boolean isServing() {
         return this == SERVING || this == SERVING_AS_LEARNER;
     }

@@ -139,7 +139,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     private boolean isFinished() {
         return pipeline.isEmpty()
                 ? client.isQuitting() || (inputEnded && input.isExhausted())
-                : inputEnded && pipeline.isDeferred();
+                : inputEnded && pipeline.isBlocked();
     }
 
     /** Decides whether the requests must wait for the client to read its replies. */

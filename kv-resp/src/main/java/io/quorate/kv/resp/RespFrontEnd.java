@@ -21,6 +21,7 @@ import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.resp.command.Client;
 import io.quorate.kv.resp.command.Server;
+import io.quorate.kv.resp.program.RespProgram;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -125,6 +126,11 @@ final class RespFrontEnd implements KvFrontEnd {
     private void notifyClients(Connection.Event event) {
         server.clients()
                 .forEach(client -> client.channel().pipeline().fireUserEventTriggered(event));
+    }
+
+    @Override
+    public Optional<String> program() {
+        return Optional.of(RespProgram.NAME);
     }
 
     @Override

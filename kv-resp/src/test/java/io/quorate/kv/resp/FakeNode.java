@@ -33,6 +33,7 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.resp.data.Event;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.wire.Text;
@@ -96,6 +97,8 @@ public final class FakeNode implements KvNode, KvService {
     public int changedBytesMax = ProgramContext.CHANGED_BYTES_MAX;
     public int version = new RespProgram().version();
     ServingState state = ServingState.SERVING;
+    CompletableFuture<Optional<WriteObstacle>> obstacle =
+            CompletableFuture.completedFuture(Optional.empty());
 
     /** Whether replies come before their events, as at a follower that forwards its calls. */
     boolean lags;
@@ -372,6 +375,11 @@ public final class FakeNode implements KvNode, KvService {
     @Override
     public LongAdder calls() {
         return calls;
+    }
+
+    @Override
+    public CompletableFuture<Optional<WriteObstacle>> writeObstacle() {
+        return obstacle;
     }
 
     @Override

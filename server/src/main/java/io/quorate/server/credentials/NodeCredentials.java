@@ -7,6 +7,7 @@ import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.LoadedTls;
+import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.server.access.UsersFile;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
@@ -118,6 +119,30 @@ public final class NodeCredentials implements NodeService {
     public KvSecurity asClient() {
         return new KvSecurity(
                 tls(), token.map(Reloadable::get), config.clients().plainTokens(), false);
+    }
+
+    /**
+     * Why other nodes would refuse the certificate that this node shows at their client ports;
+     * empty if they ask for none, or it is fit for that.
+     */
+    public Optional<WriteObstacle> certificateProblem() {
+        return config.clients()
+                .tls()
+                .filter(
+                        files ->
+                                files.trust().isPresent()
+                                        && tls.orElseThrow().get().lacksClientAuth())
+                .flatMap(KvTls::certificate)
+                .map(
+                        file ->
+                                new WriteObstacle(
+                                        WriteObstacle.Kind.FORWARDING,
+                                        "node "
+                                                + config.self()
+                                                + " cannot forward writes to a leader, since its certificate "
+                                                + file
+                                                + " lacks the extended key usage clientAuth",
+                                        "replace it with one for serverAuth and clientAuth; a running node reloads it"));
     }
 
     TlsStatus tlsStatus() {

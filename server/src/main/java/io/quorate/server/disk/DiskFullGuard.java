@@ -1,6 +1,7 @@
 package io.quorate.server.disk;
 
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.server.disk.DiskFullPolicy.Disk;
@@ -49,6 +50,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
 
     private long roundsWithoutSuccessor;
+    private volatile Optional<ConsensusError> refusal = Optional.empty();
 
     public DiskFullGuard(
             ConsensusEngine engine,
@@ -73,11 +75,21 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
         info.setDiskFull(disk.isFull());
     }
 
+    /** The error with which this node refuses writes while it leads; empty if it takes them. */
+    public Optional<ConsensusError> refusal() {
+        return refusal;
+    }
+
+    private void refuseWrites(Optional<ConsensusError> error) {
+        refusal = error;
+        database.refuseWrites(error);
+    }
+
     private void decide() {
         EngineStatus status = engine.status();
         if (!status.leading()) {
             unwilling.clear();
-            database.refuseWrites(Optional.empty());
+            refuseWrites(Optional.empty());
             return;
         }
         List<Voter> voters =
@@ -87,7 +99,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
         DiskFullPolicy policy =
                 DiskFullPolicy.of(
                         status.node(), voters, engine.quorum(), id -> matched(status, id));
-        database.refuseWrites(policy.refusal());
+        refuseWrites(policy.refusal());
         if (policy.successor().isEmpty() && ++roundsWithoutSuccessor % RETRY_ROUNDS == 0) {
             unwilling.clear();
         }

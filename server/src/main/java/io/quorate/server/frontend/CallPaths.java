@@ -8,6 +8,8 @@ import io.quorate.server.kv.MethodTable;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.observe.CallMeters;
 import io.quorate.server.peer.PeerConnections;
+import io.quorate.server.writable.DryRuns;
+import io.quorate.server.writable.WriteRoute;
 import jakarta.inject.Singleton;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -26,11 +28,13 @@ final class CallPaths {
      * @param local never forwards
      * @param forwarding forwards to the leader
      * @param forwardingFor forwards to the leader, until a caller gives up or times out
+     * @param dryRuns answers dry runs, which the metrics leave out
      */
     record CallPath(
             KvService local,
             KvService forwarding,
-            BiFunction<KvCaller, BooleanSupplier, KvService> forwardingFor) {}
+            BiFunction<KvCaller, BooleanSupplier, KvService> forwardingFor,
+            KvService dryRuns) {}
 
     private final NodeConfig config;
     private final NodeCalls nodeCalls;
@@ -38,6 +42,8 @@ final class CallPaths {
     private final ReplicatedDatabase database;
     private final PeerConnections connections;
     private final CallMeters meters;
+    private final DryRuns dryRuns;
+    private final WriteRoute route;
 
     CallPaths(
             NodeConfig config,
@@ -45,13 +51,17 @@ final class CallPaths {
             DatabaseService dataCalls,
             ReplicatedDatabase database,
             PeerConnections connections,
-            CallMeters meters) {
+            CallMeters meters,
+            DryRuns dryRuns,
+            WriteRoute route) {
         this.config = config;
         this.nodeCalls = nodeCalls;
         this.dataCalls = dataCalls;
         this.database = database;
         this.connections = connections;
         this.meters = meters;
+        this.dryRuns = dryRuns;
+        this.route = route;
     }
 
     /**
@@ -67,13 +77,14 @@ final class CallPaths {
                 new ForwardingService(
                         handlers,
                         connections,
-                        main::of,
+                        leader -> route.isMisleading(main.of(leader)) ? "" : main.of(leader),
                         callers::of,
                         config.engineLimits().proposalTimeout().toNanos());
         return new CallPath(
                 meters.metered(handlers, () -> false),
                 meters.metered(forwarding, database::isFollower),
                 (caller, hasGivenUp) ->
-                        meters.metered(forwarding.to(caller, hasGivenUp), database::isFollower));
+                        meters.metered(forwarding.to(caller, hasGivenUp), database::isFollower),
+                dryRuns.service());
     }
 }

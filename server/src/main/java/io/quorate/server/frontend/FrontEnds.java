@@ -120,6 +120,7 @@ public final class FrontEnds implements NodeService {
             String protocol, String address, CallPaths.CallPath path, Optional<KvService> admin) {
         KvNode node =
                 new ServedNode(
+                        protocol,
                         path.forwarding(),
                         gate,
                         health,

@@ -13,6 +13,7 @@ import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.state.ProgramState;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
@@ -28,6 +29,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** This node as one of its front ends sees it. */
 record ServedNode(
+        String protocol,
         KvService service,
         Gate gate,
         HealthReports health,
@@ -59,6 +61,16 @@ record ServedNode(
     @Override
     public ServingState servingState() {
         return health.state();
+    }
+
+    @Override
+    public CompletableFuture<Optional<WriteObstacle>> writeObstacle() {
+        return health.writeObstacle(protocol);
+    }
+
+    @Override
+    public CompletableFuture<ServingState> settledServingState() {
+        return health.settledState();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.protocol.FrontEndGauge;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
@@ -14,6 +15,7 @@ import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.Readiness;
 import io.quorate.server.status.ServingCheck;
+import io.quorate.server.writable.WriteCheck;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The data that a node shows over HTTP. Every method is quick, and any thread may call it. */
+/** The data that a node shows over HTTP. Any thread may call it. */
 @Singleton
 final class NodeView {
     private final NodeConfig config;
@@ -33,6 +35,7 @@ final class NodeView {
     private final Clocks clocks;
     private final DivergenceMonitor divergence;
     private final ServingCheck serving;
+    private final WriteCheck writes;
 
     NodeView(
             NodeConfig config,
@@ -42,7 +45,8 @@ final class NodeView {
             KvDatabase database,
             Clocks clocks,
             DivergenceMonitor divergence,
-            ServingCheck serving) {
+            ServingCheck serving,
+            WriteCheck writes) {
         this.config = config;
         this.status = status;
         this.ports = ports;
@@ -51,6 +55,7 @@ final class NodeView {
         this.clocks = clocks;
         this.divergence = divergence;
         this.serving = serving;
+        this.writes = writes;
     }
 
     StatusReply status() {
@@ -93,8 +98,18 @@ final class NodeView {
         return config.values();
     }
 
+    /** Waits for the outcome of an election that is in progress, for a few seconds at most. */
+    void awaitElection() {
+        serving.settledState().join();
+    }
+
+    /** What stops writes at a node that is ready otherwise. It completes within a few seconds. */
+    CompletableFuture<Optional<WriteObstacle>> writeObstacle() {
+        return writes.obstacle();
+    }
+
     /**
-     * The reason why the node is not ready for clients; empty if it is ready. Never completes
+     * The reason why the node is not ready for reads; empty if it is ready. Never completes
      * exceptionally, and may not complete while the node is catching up.
      */
     CompletionStage<Optional<String>> notReady() {

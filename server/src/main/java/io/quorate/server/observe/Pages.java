@@ -76,7 +76,7 @@ final class Pages implements HttpFrontEnd.Responder {
             page("/" + script, KvRole.READ, request -> file(script, "text/javascript"));
         }
         forEverybody("/health/live", request -> live());
-        forEverybody("/health/ready", request -> ready());
+        forEverybody("/health/ready", this::ready);
         page("/metrics", KvRole.READ, request -> metrics());
         page("/status", KvRole.READ, request -> Reply.json(StatusJson.of("", view.status())));
         page("/cluster", KvRole.READ, this::cluster);
@@ -97,7 +97,7 @@ final class Pages implements HttpFrontEnd.Responder {
         byPath.put(path, new Page(Optional.empty(), Optional.empty(), answer));
     }
 
-    /** Answers a request; may block for up to {@value #READY_SECONDS_MAX} s. */
+    /** Answers a request; the readiness probe may block for a few seconds. */
     @Override
     public Reply answer(Request request) {
         Page page = byPath.get(request.path());
@@ -143,7 +143,29 @@ final class Pages implements HttpFrontEnd.Responder {
                 : Reply.text(200, "alive");
     }
 
-    private Reply ready() {
+    /** The readiness probe. With {@code writes=false}, it asks only whether reads work. */
+    private Reply ready(Request request) {
+        view.awaitElection();
+        Optional<String> problem = readProblem();
+        if (problem.isEmpty() && !parameter(request, "writes").equals(Optional.of("false"))) {
+            problem =
+                    view.writeObstacle()
+                            .thenApply(
+                                    found ->
+                                            found.map(
+                                                    obstacle ->
+                                                            "takes no writes: " + obstacle.text()))
+                            .completeOnTimeout(
+                                    Optional.of("has not finished its first check of writes"),
+                                    READY_SECONDS_MAX,
+                                    TimeUnit.SECONDS)
+                            .join();
+        }
+        return problem.map(reason -> Reply.text(503, "not ready: the node " + reason))
+                .orElseGet(() -> Reply.text(200, "ready"));
+    }
+
+    private Optional<String> readProblem() {
         Optional<String> problem;
         try {
             problem =
@@ -163,8 +185,7 @@ final class Pages implements HttpFrontEnd.Responder {
             Thread.currentThread().interrupt();
             problem = Optional.of("is stopping");
         }
-        return problem.map(reason -> Reply.text(503, "not ready: the node " + reason))
-                .orElseGet(() -> Reply.text(200, "ready"));
+        return problem;
     }
 
     private Reply metrics() {

@@ -160,7 +160,10 @@ public final class MemberPrograms {
                 .filter(member -> !has(member, newest))
                 .map(member -> problem(member, peers.features(member), newest))
                 .findFirst()
-                .orElse("the members' programs have just changed; call again");
+                .orElse(
+                        "the first call of "
+                                + newest
+                                + " needs every member to be up, upgraded, and started without kv.allow_downgrade");
     }
 
     private Set<String> names() {

@@ -17,6 +17,10 @@ public enum ConcernKind {
      * previous token.
      */
     NODE_TOKEN,
+    /** The node cannot pass writes to the leader, or could not if it followed. */
+    FORWARDING,
+    /** The writes of a client protocol are refused, although the cluster has a leader. */
+    WRITES_REFUSED,
     /** The node refuses clients, because it lacks connections or memory for them. */
     CLIENT_LIMIT,
     /** The disk has no room for the next snapshot. */

@@ -7,9 +7,11 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.NodeConfig;
 import jakarta.inject.Singleton;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -42,6 +44,15 @@ public final class OpenPorts implements StatusPart {
 
     public List<KvFrontEnd> frontEnds() {
         return byProtocol.values().stream().map(ClientPort::frontEnd).toList();
+    }
+
+    /** The front end of a protocol; empty unless it is open. */
+    public Optional<KvFrontEnd> frontEnd(String protocol) {
+        return Optional.ofNullable(byProtocol.get(protocol)).map(ClientPort::frontEnd);
+    }
+
+    public Set<String> protocols() {
+        return Collections.unmodifiableSet(byProtocol.keySet());
     }
 
     /** The address of a protocol's front end, {@code host:port}; empty if it has none. */

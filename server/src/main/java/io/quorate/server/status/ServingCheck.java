@@ -4,20 +4,24 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
+import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Decides whether this node reports itself as able to serve clients. All client protocols and
- * health checks use this decision. Thread-safe.
+ * health checks use this decision; the checks also ask whether writes work. Thread-safe.
  */
 @Singleton
 public final class ServingCheck {
 
     private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long POLL_MILLIS = 20;
 
     private final ConsensusEngine engine;
     private final Transport transport;
@@ -26,7 +30,12 @@ public final class ServingCheck {
     /** When a check last found this node serving; initially, the time of its start. */
     private volatile long servedNanos;
 
+    private volatile boolean hasServed;
     private volatile boolean stopped;
+
+    /** Completes with the state after the present election; complete while nobody waits for one. */
+    private CompletableFuture<ServingState> settled =
+            CompletableFuture.completedFuture(ServingState.ELECTING);
 
     ServingCheck(ConsensusEngine engine, Transport transport, Scheduler scheduler) {
         this.engine = engine;
@@ -59,11 +68,47 @@ public final class ServingCheck {
                                 .filter(leader -> isInContact(status, leader))
                                 .isPresent())) {
             servedNanos = now;
+            hasServed = true;
             return status.membership().member(status.node()).orElseThrow().isVoter()
                     ? ServingState.SERVING
                     : ServingState.SERVING_AS_LEARNER;
         }
         return now - servedNanos < ELECTION_NANOS ? ServingState.ELECTING : ServingState.NO_LEADER;
+    }
+
+    /** See {@link KvNode#settledServingState}. */
+    public CompletableFuture<ServingState> settledState() {
+        ServingState state = state();
+        return state == ServingState.ELECTING && hasServed
+                ? awaitElection().copy()
+                : CompletableFuture.completedFuture(state);
+    }
+
+    private synchronized CompletableFuture<ServingState> awaitElection() {
+        if (settled.isDone()) {
+            // The scheduler drops its tasks when the node stops.
+            settled =
+                    new CompletableFuture<ServingState>()
+                            .completeOnTimeout(
+                                    ServingState.NO_LEADER,
+                                    2 * ELECTION_NANOS,
+                                    TimeUnit.NANOSECONDS);
+            poll(settled);
+        }
+        return settled;
+    }
+
+    private void poll(CompletableFuture<ServingState> outcome) {
+        scheduler.after(
+                POLL_MILLIS,
+                () -> {
+                    ServingState state = state();
+                    if (state == ServingState.ELECTING) {
+                        poll(outcome);
+                    } else {
+                        outcome.complete(state);
+                    }
+                });
     }
 
     /**

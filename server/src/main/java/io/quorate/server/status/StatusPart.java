@@ -17,7 +17,7 @@ public interface StatusPart {
     /**
      * Reports a lasting problem that needs an operator's attention. For as long as a part reports
      * it, it appears in the cluster's health verdict, on the cluster page, in the log and in the
-     * metrics. The node stays ready.
+     * metrics. It does not affect whether the node is ready.
      *
      * @param problem what is wrong, as a clause that names the node. Each change of it is logged,
      *     so it should give a date instead of a countdown.

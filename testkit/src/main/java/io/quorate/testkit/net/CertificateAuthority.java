@@ -22,10 +22,13 @@ import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -50,6 +53,7 @@ public final class CertificateAuthority {
     private final KeyPair keys = newKeys();
     private final X509CertificateHolder certificate;
     private Duration validity;
+    private boolean isForServersOnly;
 
     /**
      * Creates an authority with a new key.
@@ -77,6 +81,12 @@ public final class CertificateAuthority {
      */
     public CertificateAuthority validFor(Duration newValidity) {
         validity = newValidity;
+        return this;
+    }
+
+    /** Sets whether the next certificates have the extended key usage {@code serverAuth} alone. */
+    public CertificateAuthority forServersOnly(boolean only) {
+        isForServersOnly = only;
         return this;
     }
 
@@ -141,15 +151,23 @@ public final class CertificateAuthority {
             ASN1Encodable value) {
         Instant now = Instant.now();
         try {
-            return new JcaX509v3CertificateBuilder(
-                            subject,
-                            new BigInteger(64, new SecureRandom()).setBit(63),
-                            Date.from(now.minus(Duration.ofHours(1))),
-                            Date.from(now.plus(validity)),
-                            owner,
-                            ownerKeys.getPublic())
-                    .addExtension(extension, critical, value)
-                    .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
+            X509v3CertificateBuilder builder =
+                    new JcaX509v3CertificateBuilder(
+                                    subject,
+                                    new BigInteger(64, new SecureRandom()).setBit(63),
+                                    Date.from(now.minus(Duration.ofHours(1))),
+                                    Date.from(now.plus(validity)),
+                                    owner,
+                                    ownerKeys.getPublic())
+                            .addExtension(extension, critical, value);
+            if (isForServersOnly) {
+                builder.addExtension(
+                        Extension.extendedKeyUsage,
+                        false,
+                        new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+            }
+            return builder.build(
+                    new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
         } catch (IOException | OperatorCreationException e) {
             throw new IllegalStateException("cannot sign a certificate for " + owner, e);
         }

@@ -60,7 +60,7 @@ public final class JsonGateway implements Http1Service {
         QueryStringDecoder uri = new QueryStringDecoder(request.uri());
         EtcdMethod method = byPath.get(uri.rawPath());
         if (method == null) {
-            exchange.respond(pages.get(uri));
+            pages.serve(uri, exchange);
         } else if (!request.method().equals(HttpMethod.POST)) {
             exchange.respond(Responses.methodNotAllowed());
         } else if (isFromWebPage(request)) {

@@ -8,7 +8,10 @@ import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.WriteObstacle;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The HTTP endpoints that need no authentication: the version and the health checks. */
 final class Pages {
@@ -18,22 +21,55 @@ final class Pages {
 
     private final KvNode node;
 
+    /**
+     * The result of a health check.
+     *
+     * @param problem empty if the check passes
+     * @param cannotForward whether the problem is the route to the leader
+     */
+    private record Check(Optional<String> problem, boolean cannotForward) {
+
+        static Check of(ServingState state, boolean passes) {
+            return new Check(
+                    passes ? Optional.empty() : Optional.of("the node " + state.phrase()), false);
+        }
+
+        static Check of(Optional<WriteObstacle> obstacle) {
+            return new Check(
+                    obstacle.map(WriteObstacle::text),
+                    obstacle.filter(found -> found.kind() == WriteObstacle.Kind.FORWARDING)
+                            .isPresent());
+        }
+    }
+
     Pages(KvNode node) {
         this.node = node;
     }
 
-    FullHttpResponse get(QueryStringDecoder uri) {
-        return switch (uri.rawPath()) {
-            case "/version" -> version();
+    void serve(QueryStringDecoder uri, Exchange exchange) {
+        switch (uri.rawPath()) {
+            case "/version" -> exchange.respond(version());
             // With the parameter "serializable", a probe asks only whether the node is alive.
-            case "/health" -> health(uri.rawQuery().contains("serializable=true"));
-            case "/livez" -> probe(true);
-            case "/readyz" -> probe(false);
+            case "/health" ->
+                    respond(
+                            exchange,
+                            uri.rawQuery().contains("serializable=true") ? alive() : ready(),
+                            Pages::health);
+            case "/livez" -> respond(exchange, alive(), Pages::probe);
+            case "/readyz" -> respond(exchange, ready(), Pages::probe);
             case "/metrics" ->
-                    notFound(
-                            "the metrics are at the node's HTTP port, which 'quorate status' shows");
-            default -> notFound("Not Found");
-        };
+                    exchange.respond(
+                            notFound(
+                                    "the metrics are at the node's HTTP port, which 'quorate status' shows"));
+            default -> exchange.respond(notFound("Not Found"));
+        }
+    }
+
+    private static void respond(
+            Exchange exchange,
+            CompletableFuture<Check> check,
+            Function<Check, FullHttpResponse> page) {
+        check.thenAcceptAsync(result -> exchange.respond(page.apply(result)), exchange.eventLoop());
     }
 
     private static FullHttpResponse version() {
@@ -43,23 +79,35 @@ final class Pages {
         return Responses.json(HttpResponseStatus.OK, versions.toString());
     }
 
-    private FullHttpResponse health(boolean aliveSuffices) {
-        Optional<String> problem = problem(aliveSuffices);
-        JsonObject health = new JsonObject();
-        health.addProperty("health", Boolean.toString(problem.isEmpty()));
-        health.addProperty("reason", problem.orElse(""));
-        return Responses.json(status(problem), health.toString());
-    }
-
-    private FullHttpResponse probe(boolean aliveSuffices) {
-        Optional<String> problem = problem(aliveSuffices);
-        return Responses.text(status(problem), problem.orElse("ok") + "\n");
-    }
-
-    private Optional<String> problem(boolean aliveSuffices) {
+    private CompletableFuture<Check> alive() {
         ServingState state = node.servingState();
-        boolean passes = aliveSuffices ? state != ServingState.STOPPED : state.isServing();
-        return passes ? Optional.empty() : Optional.of("the node " + state.phrase());
+        return CompletableFuture.completedFuture(Check.of(state, state != ServingState.STOPPED));
+    }
+
+    private CompletableFuture<Check> ready() {
+        return node.settledServingState()
+                .thenCompose(
+                        state ->
+                                state.isServing()
+                                        ? node.writeObstacle().thenApply(Check::of)
+                                        : CompletableFuture.completedFuture(
+                                                Check.of(state, false)));
+    }
+
+    private static FullHttpResponse health(Check check) {
+        JsonObject health = new JsonObject();
+        health.addProperty("health", Boolean.toString(check.problem().isEmpty()));
+        health.addProperty("reason", check.problem().orElse(""));
+        // Scripts and startup probes take this status code to mean that the node has started. A
+        // restart
+        // mends no route to the leader, so only the body reports that problem.
+        return Responses.json(
+                check.cannotForward() ? HttpResponseStatus.OK : status(check.problem()),
+                health.toString());
+    }
+
+    private static FullHttpResponse probe(Check check) {
+        return Responses.text(status(check.problem()), check.problem().orElse("ok") + "\n");
     }
 
     private static HttpResponseStatus status(Optional<String> problem) {

@@ -50,7 +50,7 @@ public final class EtcdServices {
         this.store = store;
         this.longCalls = new LongCalls(access);
         MethodTable table = new MethodTable(node, access);
-        addKeys(table);
+        addKeys(table, new HealthRead(node, store));
         addLeases(table);
         addLocks(table, new Locks(store));
         addElections(table, new Elections(store));
@@ -59,8 +59,8 @@ public final class EtcdServices {
         this.methods = table.methods();
     }
 
-    private void addKeys(MethodTable table) {
-        table.add("KV/Range", RangeRequest.getDefaultInstance(), "kv/range").reads(store::range);
+    private void addKeys(MethodTable table, HealthRead reads) {
+        table.add("KV/Range", RangeRequest.getDefaultInstance(), "kv/range").reads(reads::range);
         table.add("KV/Put", PutRequest.getDefaultInstance(), "kv/put").writes(store::put);
         table.add("KV/DeleteRange", DeleteRangeRequest.getDefaultInstance(), "kv/deleterange")
                 .writes(store::deleteRange);

@@ -25,9 +25,11 @@ import io.quorate.kv.etcd.v3.StatusResponse;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -153,12 +155,16 @@ final class NodeMethods {
         if (status.getDiskFull()) {
             response.addErrors("memberID:" + status.getNode() + " alarm:" + AlarmType.NOSPACE);
         }
+        node.writeObstacle()
+                .getNow(Optional.empty())
+                .map(WriteObstacle::text)
+                .ifPresent(response::addErrors);
         return response.build();
     }
 
     /**
-     * The only alarm is NOSPACE, while this node's disk is full. It clears by itself, so disarming
-     * has no effect.
+     * The alarms, which say that writes fail: NOSPACE for full disks, and one without a type for
+     * any other obstacle. They clear by themselves, so disarming has no effect.
      */
     private CompletableFuture<AlarmResponse> alarms(AlarmRequest request) {
         if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
@@ -167,14 +173,23 @@ final class NodeMethods {
                             "raise alarms on request",
                             "'quorate status' shows the problems that it has found"));
         }
+        return node.writeObstacle().thenApply(obstacle -> alarms(request, obstacle));
+    }
+
+    private AlarmResponse alarms(AlarmRequest request, Optional<WriteObstacle> obstacle) {
         StatusReply status = node.status();
         AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(store.header());
+        boolean lacksSpace =
+                status.getDiskFull()
+                        || obstacle.filter(found -> found.kind() == WriteObstacle.Kind.DISK_FULL)
+                                .isPresent();
+        AlarmType type = lacksSpace ? AlarmType.NOSPACE : AlarmType.NONE;
         if (request.getAction() == AlarmRequest.AlarmAction.GET
-                && request.getAlarm() != AlarmType.CORRUPT
-                && status.getDiskFull()) {
-            response.addAlarmsBuilder().setMemberID(status.getNode()).setAlarm(AlarmType.NOSPACE);
+                && (lacksSpace || obstacle.isPresent())
+                && (request.getAlarm() == AlarmType.NONE || request.getAlarm() == type)) {
+            response.addAlarmsBuilder().setMemberID(status.getNode()).setAlarm(type);
         }
-        return CompletableFuture.completedFuture(response.build());
+        return response.build();
     }
 
     private HashResponse hash(StoreHash hash) {

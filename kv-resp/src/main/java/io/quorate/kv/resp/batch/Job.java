@@ -29,6 +29,7 @@ public final class Job {
     private boolean needsVersion;
     private boolean silent;
     private boolean deferred;
+    private boolean brief;
     private @Nullable Runnable onTurn;
     private int heldBytes;
     private int batchSizeMax = Integer.MAX_VALUE;
@@ -66,6 +67,12 @@ public final class Job {
         job.deferred = true;
         job.onTurn = onTurn;
         return job.asBarrier();
+    }
+
+    /** Marks a {@link #deferred} job that is answered soon, whatever other clients do. */
+    public Job brief() {
+        brief = true;
+        return this;
     }
 
     /**
@@ -132,6 +139,10 @@ public final class Job {
 
     boolean isDeferred() {
         return deferred;
+    }
+
+    boolean isBrief() {
+        return brief;
     }
 
     void takeTurn() {

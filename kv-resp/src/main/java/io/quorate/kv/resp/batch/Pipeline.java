@@ -59,8 +59,13 @@ public final class Pipeline {
     }
 
     /** Whether the oldest job is {@link Job#deferred}. */
-    public boolean isDeferred() {
+    private boolean isDeferred() {
         return !jobs.isEmpty() && jobs.getFirst().isDeferred();
+    }
+
+    /** Whether the oldest job is deferred, and may wait for ever. */
+    public boolean isBlocked() {
+        return isDeferred() && !jobs.getFirst().isBrief();
     }
 
     public long bytes() {

@@ -3,18 +3,22 @@ package io.quorate.kv.resp.command;
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.data.Access;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.wire.Reply;
 import io.quorate.kv.resp.wire.Request;
 import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.wire.Text;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * PING. Load balancers use it as their health check, so only a serving node answers it. Connection
- * pools use it too, so during an election it waits for the new leader, as other commands do.
+ * PING. Load balancers use it as their health check, so only a node that takes writes answers it.
+ * Connection pools use it too, so during an election it waits for the new leader, as other commands
+ * do.
  */
 final class PingCommand implements ClientCommand.Queueable {
 
@@ -37,11 +41,33 @@ final class PingCommand implements ClientCommand.Queueable {
     public Job start(Client client, Request request) {
         ServingState state = client.server().node().servingState();
         if (state != ServingState.ELECTING) {
-            return Job.answered(reply(client, request, state));
+            CompletableFuture<Optional<WriteObstacle>> obstacle =
+                    client.server().node().writeObstacle();
+            return state.isServing() && !obstacle.isDone() && !client.isSubscribed()
+                    ? afterFirstCheck(client, request, obstacle)
+                    : Job.answered(reply(client, request, state));
         }
         Bytes pong = reply(client, request, ServingState.SERVING);
         return Job.of(
                 Access.READ, new Unit(client.isResp3(), List.of(), List.of()), result -> pong);
+    }
+
+    private static Job afterFirstCheck(
+            Client client, Request request, CompletableFuture<Optional<WriteObstacle>> obstacle) {
+        Job job = Job.deferred(() -> {}).brief();
+        obstacle.thenAcceptAsync(
+                found -> {
+                    job.answer(
+                            found.map(PingCommand::refusal)
+                                    .orElseGet(() -> reply(client, request, ServingState.SERVING)));
+                    client.link().advance();
+                },
+                client.channel().eventLoop());
+        return job;
+    }
+
+    private static Bytes refusal(WriteObstacle obstacle) {
+        return Reply.of(RespError.outage(Text.of(Bytes.utf8(obstacle.text()))));
     }
 
     @Override
@@ -55,6 +81,12 @@ final class PingCommand implements ClientCommand.Queueable {
         }
         if (!state.isServing()) {
             return Reply.of(Topology.unavailable(state));
+        }
+        Optional<WriteObstacle> obstacle =
+                client.server().node().writeObstacle().getNow(Optional.empty());
+        // A subscriber's PING only checks its connection.
+        if (obstacle.isPresent() && !client.isSubscribed()) {
+            return refusal(obstacle.get());
         }
         Reply reply = client.newReply();
         if (client.isRestricted()) {

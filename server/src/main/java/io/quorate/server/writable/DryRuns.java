@@ -1,0 +1,119 @@
+package io.quorate.server.writable;
+
+import com.google.protobuf.ByteString;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineStatus;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.ProgramCall;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.v1.WriteReply;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.digest.DivergenceMonitor;
+import io.quorate.server.disk.DiskFullGuard;
+import io.quorate.server.kv.Failures;
+import io.quorate.server.kv.MethodTable;
+import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.program.MissingPrograms;
+import io.quorate.server.program.ProgramCommands;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Answers dry runs of writes: it makes the checks that come before a proposal, and proposes
+ * nothing. Thread-safe.
+ */
+@Singleton
+public final class DryRuns {
+
+    private final NodeConfig config;
+    private final ConsensusEngine engine;
+    private final DivergenceMonitor divergence;
+    private final MissingPrograms missing;
+    private final DiskFullGuard disks;
+    private final ProgramCommands programs;
+    private final Optional<HistoryGate> history;
+    private final MethodTable service;
+
+    DryRuns(
+            NodeConfig config,
+            ConsensusEngine engine,
+            DivergenceMonitor divergence,
+            MissingPrograms missing,
+            DiskFullGuard disks,
+            ProgramCommands programs,
+            PeerDirectory peers,
+            Optional<HistoryGate> history) {
+        this.config = config;
+        this.engine = engine;
+        this.divergence = divergence;
+        this.missing = missing;
+        this.disks = disks;
+        this.programs = programs;
+        this.history = history;
+        this.service = new MethodTable(new Failures(peers::clientAddress));
+        service.onCall(KvMethod.WRITE, request -> run(request.getDryRun().getProgram()));
+    }
+
+    /** Serves the writes that are dry runs. */
+    public KvService service() {
+        return service;
+    }
+
+    /** Who has sent a reply, if that is not the given member of this cluster. */
+    Optional<String> stranger(WriteReply reply, int member) {
+        String[] nameAndHistory = reply.getReply().toStringUtf8().split("\n", 2);
+        String name = nameAndHistory[0];
+        if (!name.equals(nameOf(member))) {
+            return Optional.of(name);
+        }
+        // During an upgrade, either node may not know its history yet.
+        String id = nameAndHistory.length == 2 ? nameAndHistory[1] : "";
+        boolean differs =
+                !id.isEmpty() && !historyId().isEmpty() && !history.orElseThrow().hasHistory(id);
+        return differs ? Optional.of(name + " with another history") : Optional.empty();
+    }
+
+    private String historyId() {
+        return history.flatMap(gate -> gate.status().id()).orElse("");
+    }
+
+    private String nameOf(int node) {
+        return "node " + node + " of the cluster '" + config.cluster().name() + "'";
+    }
+
+    private CompletionStage<WriteReply> run(String program) {
+        Optional<String> waiting = missing.waiting();
+        if (waiting.isPresent()) {
+            throw KvFailure.answer(
+                    KvErrorCode.UNAVAILABLE, "node " + config.self() + " " + waiting.get(), false);
+        }
+        if (divergence.divergence().isPresent()) {
+            throw divergence.divergence().get().asException();
+        }
+        EngineStatus status = engine.status();
+        if (!status.leading()) {
+            throw new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member))
+                    .asException();
+        }
+        Optional<ConsensusError> noSpace = disks.refusal();
+        if (noSpace.isPresent()) {
+            throw noSpace.get().asException();
+        }
+        WriteReply reply =
+                WriteReply.newBuilder()
+                        .setReply(
+                                ByteString.copyFromUtf8(
+                                        nameOf(config.self().value()) + "\n" + historyId()))
+                        .build();
+        return program.isEmpty()
+                ? CompletableFuture.completedFuture(reply)
+                : programs.of(new ProgramCall(program, List.of())).thenApply(command -> reply);
+    }
+}

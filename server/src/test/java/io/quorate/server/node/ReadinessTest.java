@@ -1,0 +1,171 @@
+package io.quorate.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.KvSecurity;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.access.TokenText;
+import io.quorate.server.access.UsersText;
+import io.quorate.testkit.net.CertificateAuthority;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node is ready only while its writes would work. No test makes a write to find that out. */
+@Timeout(180)
+class ReadinessTest {
+
+    @TempDir Path directory;
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    private TestNodes start(String... sets) throws IOException {
+        return TestNodes.replicated(
+                directory,
+                3,
+                Stream.concat(
+                                Stream.of("http.listen=localhost:0", "consensus.engine=raft"),
+                                Stream.of(sets))
+                        .toArray(String[]::new));
+    }
+
+    private String get(Node node, String path) {
+        URI uri = URI.create("http://" + node.httpAddress().orElseThrow() + path);
+        return http.sendAsync(
+                        HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body()
+                .strip();
+    }
+
+    private void awaitReady(Node node) {
+        TestNodes.await(() -> get(node, "/health/ready").equals("ready"));
+    }
+
+    /** Waits until the node names the cause. It must not be ready before. */
+    private void awaitCause(Node node, String cause) {
+        TestNodes.await(
+                () -> {
+                    String answer = get(node, "/health/ready");
+                    assertThat(answer).startsWith("not ready");
+                    return answer.contains(cause);
+                });
+    }
+
+    @Test
+    void certificateWithoutClientAuthIsNamedAtTheStartAndAfterAReload() throws IOException {
+        CertificateAuthority authority = new CertificateAuthority("ca").forServersOnly(true);
+        CertificateAuthority.Issued own = authority.issue(directory, "node");
+        try (TestNodes nodes =
+                start(
+                        "server.tls_certificate=" + own.certificate(),
+                        "server.tls_key=" + own.key(),
+                        "server.tls_trust=" + authority.writeTo(directory.resolve("ca.crt")))) {
+            Node follower = nodes.node(nodes.follower());
+            Node leader = nodes.node(nodes.leader());
+            awaitCause(follower, "lacks the extended key usage clientAuth");
+            TestNodes.await(() -> get(follower, "/health/ready?writes=false").equals("ready"));
+            awaitReady(leader);
+            assertThat(get(leader, "/status")).contains("clientAuth");
+
+            authority.forServersOnly(false).issue(directory, "node");
+            awaitReady(follower);
+            assertThat(get(follower, "/status")).doesNotContain("clientAuth");
+
+            authority.forServersOnly(true).issue(directory, "node");
+            TestNodes.await(() -> get(follower, "/health/ready").contains("clientAuth"));
+        }
+    }
+
+    private String[] usersWith(KvToken token, KvRole role) throws IOException {
+        Path users =
+                Files.writeString(
+                        directory.resolve("users"), UsersText.line(token, role, Optional.empty()));
+        Path file = Files.writeString(directory.resolve("node.token"), token.secret());
+        return new String[] {"server.users=" + users, "server.node_token_file=" + file};
+    }
+
+    @Test
+    void followerWhoseRoleAllowsNoWritesIsNotReadyUntilItDoes() throws IOException {
+        KvToken token = TokenText.make("nodes");
+        try (TestNodes nodes = start(usersWith(token, KvRole.READ))) {
+            Node follower = nodes.node(nodes.follower());
+            awaitCause(follower, "the role node in the users file");
+
+            usersWith(token, KvRole.NODE);
+
+            awaitReady(follower);
+        }
+    }
+
+    @Test
+    void followerThatRedirectsNeedsNoAccessToTheLeader() throws IOException {
+        String[] users = usersWith(TokenText.make("nodes"), KvRole.READ);
+        try (TestNodes nodes = start(users[0], users[1], "server.routing=redirect")) {
+            awaitReady(nodes.node(nodes.follower()));
+        }
+    }
+
+    @Test
+    void leaderThatIsNotAtItsClientAddressIsNamedAndAStrangerThereGetsNoWrite() throws IOException {
+        try (TestNodes nodes = start("consensus.storage=wal", "server.admin=local")) {
+            int moved = nodes.follower();
+            String announced = nodes.address(moved);
+            nodes.stop(moved);
+            nodes.start(moved, "server.listen=localhost:0");
+            TestNodes.await(() -> leads(nodes, moved));
+            Node follower = nodes.node(nodes.follower());
+            TestNodes.await(() -> get(follower, "/health/ready").contains(" at " + announced));
+
+            Path other = Files.createDirectory(directory.resolve("other"));
+            try (TestNodes stranger = TestNodes.standalone(other, "memory", announced)) {
+                awaitCause(follower, "answers there");
+                KvConnection client =
+                        KvProtocol.all()
+                                .named("grpc")
+                                .connect(follower.clientAddress(), KvSecurity.NONE);
+                WriteRequest.Builder write = WriteRequest.newBuilder();
+                write.getCreateColumnFamilyBuilder().setName("lost");
+
+                assertThat(client.call(KvMethod.WRITE, write.build(), TimeUnit.MINUTES.toNanos(1)))
+                        .failsWithin(Duration.ofMinutes(1));
+                client.close();
+                assertThat(stranger.node(1).engineStatus().map(EngineStatus::applied).orElse(0L))
+                        .isZero();
+            }
+        }
+    }
+
+    private static boolean leads(TestNodes nodes, int node) {
+        int leader = nodes.leader();
+        if (leader != 0 && leader != node) {
+            try (KvAdmin admin =
+                    KvAdmin.create(KvClientConfig.of(List.of(nodes.address(leader))))) {
+                admin.transferLeadership(Optional.of(NodeId.of(node)));
+            } catch (RuntimeException notYet) {
+                return false;
+            }
+        }
+        return leader == node;
+    }
+}
