@@ -54,7 +54,7 @@ class HistoryTest {
             join(
                     group.replica(1)
                             .engine()
-                            .changeMembership(new MembershipChange(0, group.members(), false)));
+                            .changeMembership(new MembershipChange(0, group.members())));
             join(group.at(3).submit("b"));
             await(() -> group.replica(1).history().problems().isEmpty());
             group.stop(1);

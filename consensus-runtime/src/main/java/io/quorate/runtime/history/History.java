@@ -78,15 +78,20 @@ record History(
     }
 
     boolean isSameAs(History other) {
-        boolean agree = other.storages.stream().noneMatch(this::knowsOtherwise);
         if (origin == Origin.SHARED || other.origin == Origin.SHARED) {
-            return origin == other.origin && agree;
+            return origin == other.origin && !contradicts(other);
         }
-        boolean overlap = !Collections.disjoint(storages, other.storages);
-        if (origin == Origin.INHERITED || other.origin == Origin.INHERITED) {
-            return overlap;
-        }
-        return overlap && agree && voters().equals(other.voters());
+        boolean areFounded = origin == Origin.FOUNDED && other.origin == Origin.FOUNDED;
+        return !Collections.disjoint(storages, other.storages)
+                && !contradicts(other)
+                && !other.contradicts(this)
+                && (!areFounded || voters().equals(other.voters()));
+    }
+
+    /** Whether this history knows otherwise a storage that {@code other} has as a node's first. */
+    private boolean contradicts(History other) {
+        return other.origin != Origin.INHERITED
+                && other.storages.stream().anyMatch(this::knowsOtherwise);
     }
 
     /** Whether this history knows the storage's node, but only by other storages. */

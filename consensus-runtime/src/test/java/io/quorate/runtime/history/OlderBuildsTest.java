@@ -16,6 +16,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -146,6 +147,21 @@ class OlderBuildsTest {
         rig.start(MAJORITY, "a1", "a3");
 
         assertThat(rig.passes("a1", "a3")).isFalse();
+    }
+
+    @Test
+    void aSecondFoundingDoesNotMergeWithAnInheritedHistoryThroughANewNode() {
+        History.NodeStorage three = new History.NodeStorage(NodeId.of(3), incarnation("a3"));
+        History.NodeStorage first = new History.NodeStorage(ONE, incarnation("a1"));
+        History.NodeStorage wiped = new History.NodeStorage(ONE, incarnation("b1"));
+        History inherited =
+                History.of(
+                        History.Origin.INHERITED, voters("a", 1, 2, 3), 0, List.of(first, three));
+        History second =
+                History.of(History.Origin.FOUNDED, voters("a", 1, 2, 3), 0, List.of(wiped, three));
+
+        assertThat(inherited.isSameAs(second)).isFalse();
+        assertThat(second.isSameAs(inherited)).isFalse();
     }
 
     @Test
