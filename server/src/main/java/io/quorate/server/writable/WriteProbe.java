@@ -106,8 +106,19 @@ final class WriteProbe {
         isRunning = probed.isPresent();
         startedNanos = scheduler.nanoTime();
         if (isRunning) {
-            dryRun.get().thenAccept(obstacle -> scheduler.after(0, () -> onResult(own, obstacle)));
+            dryRun.get()
+                    .exceptionally(WriteProbe::broken)
+                    .thenAccept(finding -> scheduler.after(0, () -> onResult(own, finding)));
         }
+    }
+
+    private static Optional<Finding> broken(Throwable failure) {
+        WriteObstacle obstacle =
+                new WriteObstacle(
+                        WriteObstacle.Kind.REFUSED,
+                        "the check of writes has failed: " + failure,
+                        "report this as a bug");
+        return Optional.of(new Finding(obstacle, false));
     }
 
     private void onResult(long own, Optional<Finding> obstacle) {

@@ -97,6 +97,18 @@ class WriteProbeTest {
     }
 
     @Test
+    void dryRunThatFailsByItselfIsReportedAndRepeated() {
+        result = CompletableFuture.failedFuture(new IllegalStateException("a bug"));
+        scheduler.advance(3_000);
+        assertThat(probe.known().map(WriteObstacle::problem)).get().asString().contains("a bug");
+
+        result = passing();
+        scheduler.advance(1_000);
+
+        assertThat(probe.known()).isEmpty();
+    }
+
+    @Test
     void asksOnceASecondAndOnlyWithALeader() {
         scheduler.advance(9_900);
         leader = Optional.empty();
