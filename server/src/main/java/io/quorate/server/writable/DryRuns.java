@@ -75,8 +75,7 @@ public final class DryRuns {
         }
         // During an upgrade, either node may not know its history yet.
         String id = nameAndHistory.length == 2 ? nameAndHistory[1] : "";
-        boolean differs =
-                !id.isEmpty() && !historyId().isEmpty() && !history.orElseThrow().hasHistory(id);
+        boolean differs = !id.isEmpty() && history.filter(gate -> gate.isOther(id)).isPresent();
         return differs ? Optional.of(name + " with another history") : Optional.empty();
     }
 
