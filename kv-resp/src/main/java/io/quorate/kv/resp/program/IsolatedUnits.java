@@ -46,7 +46,7 @@ final class IsolatedUnits {
     }
 
     List<UnitResult> run() {
-        UnitBudget budget = new UnitBudget(context.work());
+        UnitBudget budget = new UnitBudget(context.work(), context.isQuery());
         Interpreter interpreter = interpreter(budget);
         boolean isLast;
         do {
@@ -84,7 +84,7 @@ final class IsolatedUnits {
     private List<UnitResult> withoutLastUnit(UnitResult ofLast) {
         context.discardChanges();
         results.clear();
-        UnitBudget budget = new UnitBudget(context.work());
+        UnitBudget budget = new UnitBudget(context.work(), context.isQuery());
         Interpreter interpreter = interpreter(budget);
         for (Unit unit : units.subList(0, units.size() - 1)) {
             budget.beginUnit();

@@ -34,7 +34,11 @@ public final class UnitBudget implements Budget {
 
     private static final int KEY_BYTES = 256;
 
+    /** What a query's reply may have beyond the limit, so that the largest value can be read. */
+    private static final int QUERY_FRAMING_BYTES = 1 << 10;
+
     private final Work work;
+    private final int replyBytesMax;
     private final long firstStep;
 
     /**
@@ -49,7 +53,12 @@ public final class UnitBudget implements Budget {
     private boolean followsManyChanges;
 
     public UnitBudget(Work work) {
+        this(work, false);
+    }
+
+    UnitBudget(Work work, boolean isQuery) {
         this.work = work;
+        this.replyBytesMax = ProgramContext.REPLY_BYTES_MAX + (isQuery ? QUERY_FRAMING_BYTES : 0);
         this.firstStep = work.steps();
     }
 
@@ -70,7 +79,7 @@ public final class UnitBudget implements Budget {
 
     /** Whether the results so far fit into the reply of one call. */
     boolean fitsIntoReply() {
-        return earlierBytes + unitBytes <= ProgramContext.REPLY_BYTES_MAX;
+        return earlierBytes + unitBytes <= replyBytesMax;
     }
 
     @Override
@@ -110,7 +119,7 @@ public final class UnitBudget implements Budget {
 
     @Override
     public void checkReplySize(long bytes) {
-        if (unitBytes + Integer.BYTES + bytes > ProgramContext.REPLY_BYTES_MAX) {
+        if (unitBytes + Integer.BYTES + bytes > replyBytesMax) {
             throw Budget.replyTooLarge();
         }
     }
