@@ -13,6 +13,7 @@ import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.ConfigReference;
 import io.quorate.server.config.Mistake;
 import io.quorate.server.config.NodeFiles;
+import io.quorate.server.config.NodePorts;
 import io.quorate.server.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -84,11 +85,16 @@ final class ConfigCommand extends BaseCommand {
         Config config = options.config(System.getenv());
         List<NodeId> nodes =
                 options.isNodeGiven() ? options.node(config).stream().toList() : List.of();
-        List<Mistake> mistakes = ConfigFiles.mistakes(config, nodes);
+        List<Mistake> mistakes = new ArrayList<>(ConfigFiles.mistakes(config, nodes));
+        if (nodes.isEmpty()) {
+            mistakes.addAll(portsOfAll(config));
+        }
         List<String> warnings = new ArrayList<>(config.warnings());
         if (mistakes.isEmpty()) {
             nodes.forEach(node -> ConfigFiles.nodeConfig(config, node));
-            warnings.addAll(NodeFiles.warnings(config, nodes.isEmpty() ? allNodes(config) : nodes));
+            List<NodeId> checked = nodes.isEmpty() ? allNodes(config) : nodes;
+            warnings.addAll(NodeFiles.warnings(config, checked));
+            warnings.addAll(portWarnings(config, checked));
         }
         if (convert && mistakes.isEmpty()) {
             if (json) {
@@ -150,6 +156,27 @@ final class ConfigCommand extends BaseCommand {
     int reference() {
         out().print(new ConfigReference().markdown());
         return ExitCode.DONE;
+    }
+
+    /**
+     * The mistakes in the ports if no member can start. A file may be meant for just one of them.
+     */
+    private static List<Mistake> portsOfAll(Config config) {
+        List<List<Mistake>> byNode =
+                allNodes(config).stream().map(node -> NodePorts.mistakes(config, node)).toList();
+        return byNode.stream().anyMatch(List::isEmpty)
+                ? List.of()
+                : byNode.stream().flatMap(List::stream).distinct().toList();
+    }
+
+    private static List<String> portWarnings(Config config, List<NodeId> nodes) {
+        List<String> warnings = new ArrayList<>();
+        for (NodeId node : nodes) {
+            NodePorts.warning(config, node).ifPresent(warnings::add);
+            NodePorts.mistakes(config, node)
+                    .forEach(mistake -> warnings.add("node " + node + " cannot start: " + mistake));
+        }
+        return warnings.stream().distinct().toList();
     }
 
     /**

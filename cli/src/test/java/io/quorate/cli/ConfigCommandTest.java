@@ -11,6 +11,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigCommandTest {
 
@@ -59,6 +61,34 @@ class ConfigCommandTest {
                     .as("line %d", line)
                     .hasSize(1);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "transport.grpc.bind=0.0.0.0, transport.grpc.insecure",
+        "server.listen=localhost:7, is taken by cluster.members.address",
+        "http.listen=localhost:8, is taken by cluster.members.client_address"
+    })
+    void portsThatCannotBeOpenedAreTheSameMistakeForServeAndCheck(String set, String problem)
+            throws IOException {
+        Files.writeString(
+                file,
+                "[[cluster.members]]\nid = 1\naddress = \"localhost:7\"\nclient_address = \"localhost:8\"\n");
+        Cli check = Cli.run("config", "check", file.toString(), "--set", set);
+        assertThat(check.exit()).isEqualTo(2);
+        assertThat(check.lines().get(0)).contains(problem);
+
+        Cli serve = Cli.run("serve", "--node", "1", "--config", file.toString(), "--set", set);
+        assertThat(serve.exit()).isEqualTo(2);
+        assertThat(serve.err()).contains(check.lines().get(0).substring("mistake: ".length()));
+    }
+
+    @Test
+    void aHostNameThatMayBeReachableWithoutTlsIsAWarning() throws IOException {
+        Files.writeString(file, MEMBERS);
+        Cli check = Cli.run("config", "check", file.toString(), "--node", "2");
+        assertThat(check.exit()).isZero();
+        assertThat(check.lines().get(0)).contains("'b' can be reached", "transport.grpc.insecure");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.quorate.server.config.Mistake;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
 import io.quorate.server.config.NodeFiles;
+import io.quorate.server.config.NodePorts;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -50,10 +51,11 @@ public final class ConfigFiles {
         return UsageException.ifInvalid(() -> NodeConfigs.of(config, node));
     }
 
-    /** The mistakes in a config, and in the files that it names for these nodes. */
+    /** The mistakes in a config, and in the files and ports that it names for these nodes. */
     public static List<Mistake> mistakes(Config config, Collection<NodeId> nodes) {
         Set<Mistake> mistakes = new LinkedHashSet<>(config.mistakes());
         nodes.forEach(node -> mistakes.addAll(NodeFiles.mistakes(config, node)));
+        nodes.forEach(node -> mistakes.addAll(NodePorts.mistakes(config, node)));
         return List.copyOf(mistakes);
     }
 

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.rocksdb.CompressionType;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a database.
@@ -37,6 +39,7 @@ record RocksTuning(
         long checkpointBytesMin,
         boolean logged) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RocksTuning.class);
     private static final int CHECKPOINT_FILES = 32;
 
     /** Small buffers, for reading a checkpoint once. */
@@ -85,7 +88,7 @@ record RocksTuning(
                             ROW_CACHE_BYTES_MAX,
                             "The size of the cache for single keys that have at most 4 KiB with their"
                                     + " value. It is part of the Java heap, and grows as keys are read."
-                                    + " It must be at least 1 MiB, and at most half of the heap. 0 takes"
+                                    + " It must be at least 1 MiB, and is lowered to half of the heap. 0 takes"
                                     + " a sixteenth of the heap."),
                     Setting.size(
                             "write_buffer_bytes",
@@ -200,19 +203,17 @@ record RocksTuning(
     }
 
     /**
-     * The size of the row cache; refuses a size above half of the heap. {@link #problems} cannot
-     * check that, since it is also called by command-line tools, whose heap differs from the
-     * node's.
+     * The size of the row cache, lowered to half of the heap. {@link #problems} cannot check that,
+     * since it is also called by command-line tools, whose heap differs from the node's.
      */
     private static long rowCacheBytes(long configured) {
         long heapBytes = Runtime.getRuntime().maxMemory();
         if (configured > heapBytes / 2) {
-            SettingProblem.refuse(
-                    List.of(
-                            new SettingProblem(
-                                    "row_cache_bytes",
-                                    "must be at most half of the heap of %dMiB, not %dMiB"
-                                            .formatted(heapBytes >> 20, configured >> 20))));
+            LOG.warn(
+                    "row_cache_bytes is lowered from {} MiB to half of the heap of {} MiB",
+                    configured >> 20,
+                    heapBytes >> 20);
+            return heapBytes / 2;
         }
         return Math.min(ROW_CACHE_BYTES_MAX, cacheBytes(configured, heapBytes));
     }

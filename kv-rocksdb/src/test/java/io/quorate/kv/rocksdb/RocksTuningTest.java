@@ -1,7 +1,6 @@
 package io.quorate.kv.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Settings;
 import java.util.Map;
@@ -36,8 +35,7 @@ class RocksTuningTest {
         long heap = Runtime.getRuntime().maxMemory();
         assertThat(withRowCache(0).rowCacheBytes()).isEqualTo(heap / 16);
         assertThat(withRowCache(heap / 2).rowCacheBytes()).isEqualTo(heap / 2);
-        assertThatThrownBy(() -> withRowCache(heap / 2 + 1))
-                .hasMessageContainingAll("row_cache_bytes", "half of the heap");
+        assertThat(withRowCache(heap / 2 + 1).rowCacheBytes()).isEqualTo(heap / 2);
     }
 
     private static RocksTuning withRowCache(long bytes) {

@@ -152,6 +152,9 @@ public final class ConfigReader {
             for (Part part : standalone ? List.of(Part.STORE) : List.of(Part.values())) {
                 chosen(part).ifPresent(provider -> checkSettings(part, provider, members));
             }
+            if (!standalone) {
+                schema.providers(Part.ENGINE).all().forEach(this::warnOfOtherEngine);
+            }
             schema.protocols.forEach(this::checkSettings);
             if (mistakes.isEmpty()) {
                 warnings.addAll(IgnoredSettings.warnings(schema, values, members.members()));
@@ -188,6 +191,21 @@ public final class ConfigReader {
             }
             problems.forEach(
                     problem -> mistake(part.key(provider, problem.key()), problem.problem()));
+        }
+
+        /** After a change of engine, a node runs another one than its config names. */
+        private void warnOfOtherEngine(Provider engine) {
+            if (engine.name().equals(text(ConfigSchema.ENGINE))) {
+                return;
+            }
+            for (SettingProblem problem : engine.problems(Part.ENGINE.settings(engine, values))) {
+                warnings.add(
+                        "%s %s; a node does not start with it if the cluster has changed to the engine '%s'"
+                                .formatted(
+                                        Part.ENGINE.key(engine, problem.key()),
+                                        problem.problem(),
+                                        engine.name()));
+            }
         }
 
         private void checkSettings(KvFrontEndProvider protocol) {

@@ -156,8 +156,7 @@ final class ConfigSchema {
                         limits.commandBytesMax(),
                         1024,
                         16 << 20,
-                        "The largest command. Unless it is set, a transaction may have 2 MiB; set"
-                                + " more only after all nodes are upgraded."),
+                        "The largest command that the node admits from clients. Unless it is set, a transaction may have 2 MiB."),
                 Setting.number(
                         PENDING,
                         limits.pendingProposalsMax(),
@@ -190,7 +189,12 @@ final class ConfigSchema {
         return List.of(
                 Setting.text(STORE, "rocksdb", "The store that keeps keys and values."),
                 Setting.size(KEY_BYTES, kv.keyBytesMax(), 1, 1 << 20, "The largest key."),
-                Setting.size(VALUE_BYTES, kv.valueBytesMax(), 0, 8 << 20, "The largest value."),
+                Setting.size(
+                        VALUE_BYTES,
+                        kv.valueBytesMax(),
+                        0,
+                        8 << 20,
+                        "The largest value. With the largest key, it must fit into consensus.command_bytes_max."),
                 Setting.bool(
                         ALLOW_DOWNGRADE,
                         false,

@@ -29,6 +29,14 @@ public final class NodeConfigs {
     private static final String STANDALONE_LISTEN = "localhost:50051";
     private static final String STANDALONE_HTTP = "localhost:9400";
 
+    /** At least what a call of a program adds to a key and a value. */
+    private static final int CALL_OVERHEAD_BYTES = 4 << 10;
+
+    /**
+     * The least that an engine admits: the node's own commands, such as a change of engine, fit.
+     */
+    private static final long ENGINE_COMMAND_BYTES_MIN = 1 << 20;
+
     private NodeConfigs() {}
 
     /**
@@ -195,21 +203,23 @@ public final class NodeConfigs {
     private static KvLimits kvLimits(Config config, Settings typed, DeploymentMode mode) {
         int key = Math.toIntExact(typed.size(ConfigSchema.KEY_BYTES));
         int value = Math.toIntExact(typed.size(ConfigSchema.VALUE_BYTES));
-        KvLimits usual = new KvLimits(key, value);
-        if (!config.origins().containsKey(ConfigSchema.COMMAND_BYTES)) {
-            return usual;
+        int usual = new KvLimits(key, value + CALL_OVERHEAD_BYTES).commandBytesMax();
+        int setting = Math.toIntExact(typed.size(ConfigSchema.COMMAND_BYTES));
+        boolean isGiven = config.origins().containsKey(ConfigSchema.COMMAND_BYTES);
+        if (mode == DeploymentMode.REPLICATED) {
+            return new KvLimits(key, value, isGiven ? setting : Math.min(setting, usual));
         }
-        int given = Math.toIntExact(typed.size(ConfigSchema.COMMAND_BYTES));
-        boolean isReplicated = mode == DeploymentMode.REPLICATED;
-        return new KvLimits(
-                key, value, isReplicated ? given : Math.max(given, usual.commandBytesMax()));
+        return new KvLimits(key, value, isGiven ? Math.max(setting, usual) : usual);
     }
 
     private static EngineLimits engineLimits(Settings typed) {
+        long commandBytes =
+                Math.max(ENGINE_COMMAND_BYTES_MIN, typed.size(ConfigSchema.COMMAND_BYTES));
         return new EngineLimits(
-                Math.toIntExact(typed.size(ConfigSchema.COMMAND_BYTES)),
+                Math.toIntExact(commandBytes),
                 Math.toIntExact(typed.number(ConfigSchema.PENDING)),
-                typed.size(ConfigSchema.PENDING_BYTES),
+                // Nothing compares the two for a standalone node, which ignores this one.
+                Math.max(commandBytes, typed.size(ConfigSchema.PENDING_BYTES)),
                 Math.toIntExact(typed.number(ConfigSchema.PENDING_READS)),
                 typed.duration(ConfigSchema.PROPOSAL_TIMEOUT));
     }

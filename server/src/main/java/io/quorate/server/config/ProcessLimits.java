@@ -2,6 +2,7 @@ package io.quorate.server.config;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.api.Settings;
+import io.quorate.kv.KvLimits;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.FrontEndLimits;
@@ -30,6 +31,10 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
     private static final long FULL_HEAP_BYTES = 768 * MIB;
 
     private static final long HEAP_BYTES_MIN = 192 * MIB;
+
+    /** About how often a command is on the heap between a client's request and the store. */
+    private static final long COPIES_OF_A_COMMAND = 14;
+
     private static final long BUFFER_BYTES_MIN = 20 * MIB;
     private static final long HEAP_BYTES_PER_CONNECTION = 128 << 10;
     private static final long HEAP_BYTES_PER_WATCH = 512 << 10;
@@ -41,6 +46,11 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
      * completed their handshake.
      */
     private static final int FIXED_FILES = 192;
+
+    private static final String SEGMENT_BYTES = "storage.wal.segment_bytes";
+
+    /** The size that the log of a large state reaches between two snapshots. */
+    private static final long LOG_BYTES = 512 * MIB;
 
     private static final int FILES_PER_CORE = 12;
     private static final int CLIENT_PORTS = 3;
@@ -145,10 +155,24 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
      */
     public List<String> shortages(NodeConfig config) {
         List<String> found = new ArrayList<>();
+        long forCommands =
+                HEAP_BYTES_MIN
+                        + COPIES_OF_A_COMMAND
+                                * Math.max(
+                                        0,
+                                        config.kvLimits().commandBytesMax()
+                                                - KvLimits.DEFAULT.commandBytesMax());
         if (heapBytes < HEAP_BYTES_MIN) {
             found.add(
                     "its heap of %d MiB may run out; give it 512 MiB of memory, or a heap of %d MiB"
                             .formatted(heapBytes / MIB, HEAP_BYTES_MIN / MIB));
+        } else if (heapBytes < forCommands) {
+            found.add(
+                    "its heap of %d MiB may run out with the largest commands; give every member a heap of %d MiB, or lower %s"
+                            .formatted(
+                                    heapBytes / MIB,
+                                    forCommands / MIB,
+                                    ConfigSchema.COMMAND_BYTES));
         }
         long given = new ConfigSchema().typed(config.values()).number(ConfigSchema.CONNECTIONS);
         if (files < FILES_MIN || connectionsByFiles() < Math.max(given, CONNECTIONS_MIN + 1)) {
@@ -156,6 +180,19 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
                     "it may open only %d files, which leaves %d client connections; raise the limit (ulimit -n, LimitNOFILE)"
                             .formatted(files, connectionsByFiles()));
         }
+        long segments = segmentsOfFullLog(config);
+        if (files >= FILES_MIN && segments > files / 8) {
+            found.add(
+                    "its log may need %d of its %d open files; raise %s, or the limit (ulimit -n, LimitNOFILE)"
+                            .formatted(segments, files, SEGMENT_BYTES));
+        }
         return found;
+    }
+
+    /** Each segment of the log is an open file. */
+    private static long segmentsOfFullLog(NodeConfig config) {
+        return config.mode() == DeploymentMode.REPLICATED && config.storage().equals("wal")
+                ? LOG_BYTES / new ConfigSchema().typed(config.values()).size(SEGMENT_BYTES)
+                : 0;
     }
 }

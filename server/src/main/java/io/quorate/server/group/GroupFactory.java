@@ -28,6 +28,7 @@ import io.quorate.server.kv.Watches;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Standalone;
 import io.quorate.server.peer.Features;
+import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.program.ProgramCommands;
 import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.thread.Readers;
@@ -116,14 +117,16 @@ final class GroupFactory {
             ConsensusEngine engine,
             VersionedStore store,
             Readers readers,
-            Clocks clocks) {
+            Clocks clocks,
+            PeerDirectory peers) {
         return new ReplicatedDatabase(
                 engine,
                 store,
                 config.kvLimits(),
                 readers.forQueries(),
                 readers.forWatches(),
-                clocks::commandMillis);
+                clocks::commandMillis,
+                bytes -> peers.unableToReceive(bytes, engine.status().membership()));
     }
 
     /** The database as clients see it, with injected faults if the config allows them. */

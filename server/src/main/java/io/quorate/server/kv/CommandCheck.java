@@ -1,6 +1,8 @@
 package io.quorate.server.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
+import io.quorate.api.TransportLimits;
 import io.quorate.kv.ColumnFamilies;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvCommand;
@@ -13,16 +15,25 @@ import io.quorate.kv.Mutation;
 import io.quorate.kv.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** Checks the limits of a command before it is proposed. */
 final class CommandCheck {
 
+    /** At least what an engine adds to a command in a message. */
+    private static final int MESSAGE_OVERHEAD_BYTES = 1 << 10;
+
     private final KvLimits limits;
+    private final IntFunction<Optional<NodeId>> unableToReceive;
     private final ActionCheck actions = new ActionCheck();
     private final MutationCheck mutations = new MutationCheck();
 
-    CommandCheck(KvLimits limits) {
+    /**
+     * @param unableToReceive finds a member that cannot receive a payload of the given size
+     */
+    CommandCheck(KvLimits limits, IntFunction<Optional<NodeId>> unableToReceive) {
         this.limits = limits;
+        this.unableToReceive = unableToReceive;
     }
 
     /**
@@ -42,7 +53,23 @@ final class CommandCheck {
                             encoded.size(),
                             limits.commandBytesMax()));
         }
+        require(problemWithMembers(encoded.size()));
         return encoded;
+    }
+
+    /** A member that cannot receive a command would stay behind it until its upgrade. */
+    private Optional<KvError> problemWithMembers(int commandBytes) {
+        int payloadBytes = commandBytes + MESSAGE_OVERHEAD_BYTES;
+        if (payloadBytes <= TransportLimits.DEFAULT.payloadBytesMax()) {
+            return Optional.empty();
+        }
+        return unableToReceive
+                .apply(payloadBytes)
+                .map(
+                        member ->
+                                new KvError.Invalid(
+                                        "a command of %d bytes is too large for node %s, which runs an older release; upgrade it first"
+                                                .formatted(commandBytes, member)));
     }
 
     private static void require(Optional<KvError> problem) {

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -67,10 +69,24 @@ public final class ReplicatedDatabase implements KvDatabase {
             Executor readers,
             Executor watchers,
             LongSupplier clockMillis) {
+        this(engine, store, limits, readers, watchers, clockMillis, bytes -> Optional.empty());
+    }
+
+    /**
+     * @param unableToReceive finds a member that cannot receive a payload of the given size
+     */
+    public ReplicatedDatabase(
+            ConsensusEngine engine,
+            VersionedStore store,
+            KvLimits limits,
+            Executor readers,
+            Executor watchers,
+            LongSupplier clockMillis,
+            IntFunction<Optional<NodeId>> unableToReceive) {
         this.engine = engine;
         this.leadership = new Leadership(engine);
         this.store = store;
-        this.check = new CommandCheck(limits);
+        this.check = new CommandCheck(limits, unableToReceive);
         this.reads = new ExpiryReads(store, limits, clockMillis);
         this.readers = readers;
         this.linearizable = new SharedReads(() -> engine.read(ReadMode.LINEARIZABLE), readers);

@@ -23,6 +23,8 @@ import java.util.UUID;
 
 /** Opens the store, the storage and the transport, both for a starting node and for its repair. */
 record NodeParts(NodeConfig config) implements NodeRepair.Parts {
+    /** At least what an engine adds to a command in a message. */
+    private static final int MESSAGE_OVERHEAD_BYTES = 1 << 10;
 
     @Override
     public KvStore openStore() {
@@ -58,15 +60,28 @@ record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     @Override
     public Transport connect(UUID incarnation, String firstEngine) {
+        int usual = TransportLimits.DEFAULT.payloadBytesMax();
+        int needed = config.engineLimits().commandBytesMax() + MESSAGE_OVERHEAD_BYTES;
+        // Older releases refuse a peer that announces another payload limit, so it is raised only
+        // for a transport that carries no more than its limit.
+        Transport transport = connect(incarnation, firstEngine, usual);
+        if (transport.carriedBytesMax() >= needed) {
+            return transport;
+        }
+        transport.close();
+        return connect(incarnation, firstEngine, needed);
+    }
+
+    private Transport connect(UUID incarnation, String firstEngine, int payloadBytesMax) {
         Engines engines = Engines.onClassPath(config::engineSettings);
         TransportProvider provider = Providers.transports().named(config.transport());
         TransportLimits usual = TransportLimits.DEFAULT;
         long queueBytes = ProcessLimits.current().scaled(usual.queueBytesMax());
         TransportLimits limits =
                 new TransportLimits(
-                        usual.payloadBytesMax(),
+                        payloadBytesMax,
                         usual.queueEnvelopesMax(),
-                        Math.max(usual.payloadBytesMax(), queueBytes));
+                        Math.max(payloadBytesMax, queueBytes));
         return provider.create(
                 new TransportContext(
                         new Handshake(

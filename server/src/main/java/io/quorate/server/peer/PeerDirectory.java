@@ -3,9 +3,11 @@ package io.quorate.server.peer;
 import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
+import io.quorate.api.TransportLimits;
 import io.quorate.kv.ProgramId;
 import io.quorate.server.peer.v1.FrontEndList;
 import io.quorate.server.peer.v1.NodeInfo;
@@ -57,6 +59,7 @@ public final class PeerDirectory {
     private final Map<NodeId, String> builds = new ConcurrentHashMap<>();
     private final Map<NodeId, String> clientAddresses = new ConcurrentHashMap<>();
     private final Map<NodeId, Map<String, String>> frontEnds = new ConcurrentHashMap<>();
+    private final Map<NodeId, Integer> carriedBytes = new ConcurrentHashMap<>();
     private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
     private final List<BiConsumer<NodeId, Long>> clockListeners = new CopyOnWriteArrayList<>();
 
@@ -111,6 +114,14 @@ public final class PeerDirectory {
     /** Records the features of a node that is about to join, and has no connection yet. */
     public void introduce(NodeId newcomer, Features reported) {
         features.put(newcomer, reported);
+    }
+
+    /** A member that, by its last report, cannot receive a payload of this size. */
+    public Optional<NodeId> unableToReceive(int payloadBytes, Membership members) {
+        return members.members().stream()
+                .map(Member::id)
+                .filter(id -> carriedBytes.getOrDefault(id, payloadBytes) < payloadBytes)
+                .findFirst();
     }
 
     /** Whether at least one peer is connected. */
@@ -169,6 +180,11 @@ public final class PeerDirectory {
         return recent(peer).filter(NodeInfo::getNeedsPerson).isPresent();
     }
 
+    /** A peer's values of the settings that must be equal; none without a recent report. */
+    public Map<String, String> sharedSettings(NodeId peer) {
+        return recent(peer).map(NodeInfo::getSharedSettingsMap).orElse(Map.of());
+    }
+
     /** A peer's digest at a position; empty unless a recent report has it. */
     public Optional<Bytes> digest(NodeId peer, long position) {
         return recent(peer)
@@ -201,6 +217,9 @@ public final class PeerDirectory {
         if (info.hasFeatures()) {
             features.put(peer, Features.of(info.getFeatures()));
             featuresConnection.put(peer, connection);
+            carriedBytes.put(
+                    peer,
+                    Math.max(info.getCarriedBytesMax(), TransportLimits.DEFAULT.payloadBytesMax()));
         }
         if (isAddress(info.getClientAddress())) {
             clientAddresses.put(peer, info.getClientAddress());
@@ -210,7 +229,7 @@ public final class PeerDirectory {
             announced.replaceAll((protocol, address) -> isAddress(address) ? address : "");
             frontEnds.put(peer, announced);
         }
-        if (info.hasDiskFull() || info.getDigestsCount() > 0) {
+        if (info.hasDiskFull() || info.getDigestsCount() + info.getSharedSettingsCount() > 0) {
             reports.put(peer, new Report(info, scheduler.nanoTime()));
         }
         if (info.hasClockMillis()) {

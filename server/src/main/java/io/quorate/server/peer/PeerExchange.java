@@ -176,6 +176,7 @@ public final class PeerExchange implements NodeService {
                         .setRequestId(request.getId())
                         .setBuild(Version.TEXT)
                         .setFeatures(directory.ownFeatures().toMessage())
+                        .setCarriedBytesMax(transport.carriedBytesMax())
                         .setClockMillis(scheduler.wallMillis())
                         .setClientAddress(directory.clientAddress(sender.config().self()));
         directory.ownFrontEnds().ifPresent(info::setFrontEnds);

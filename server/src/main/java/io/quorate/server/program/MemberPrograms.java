@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -32,6 +33,10 @@ import java.util.stream.Collectors;
  */
 @Singleton
 public final class MemberPrograms {
+    /** The jars whose programs come with a release, and cannot be added to an older one. */
+    private static final Pattern RELEASED_JAR =
+            Pattern.compile("kv-(resp|etcd|storage-api)-\\d.*\\.jar");
+
     private final PeerDirectory peers;
     private final Programs own;
     private final Supplier<Map<String, ProgramUse>> used;
@@ -200,6 +205,8 @@ public final class MemberPrograms {
                         .filter(file -> !file.isEmpty())
                         .findFirst()
                         .orElse("the program's jar");
-        return "restart it with " + jar + " in QUORATE_PLUGINS";
+        return RELEASED_JAR.matcher(jar).matches()
+                ? "upgrade it to the release that has " + jar
+                : "restart it with " + jar + " in QUORATE_PLUGINS";
     }
 }

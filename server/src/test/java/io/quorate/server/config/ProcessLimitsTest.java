@@ -6,10 +6,14 @@ import io.quorate.api.NodeId;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.FrontEndLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -84,5 +88,35 @@ class ProcessLimitsTest {
                 .containsEntry("consensus.raft.log_cache_bytes", "32MiB");
         assertThat(HeapDefaults.fit(given, new ProcessLimits(768 * MIB, 1_024, 2)))
                 .isEqualTo(given);
+    }
+
+    @Test
+    void segmentsThatWouldUseUpTheFilesAreAShortage(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("q.toml"),
+                        "[[cluster.members]]\nid = 1\naddress = \"a:1\"\n");
+        assertThat(shortagesWithSegments(file, "4MiB")).isEmpty();
+        assertThat(shortagesWithSegments(file, "16KiB"))
+                .singleElement()
+                .asString()
+                .contains("32768", "storage.wal.segment_bytes");
+    }
+
+    private static List<String> shortagesWithSegments(Path file, String size) {
+        Config config =
+                new ConfigReader()
+                        .read(file, Map.of(), List.of("storage.wal.segment_bytes=" + size));
+        return SMALL.shortages(NodeConfigs.of(config, NodeId.of(1)));
+    }
+
+    @Test
+    void largeCommandsNeedMoreHeap() {
+        NodeConfig largest = node("consensus.command_bytes_max=16MiB");
+        assertThat(SMALL.shortages(largest))
+                .singleElement()
+                .asString()
+                .contains("388 MiB", "consensus.command_bytes_max");
+        assertThat(new ProcessLimits(400 * MIB, 1_024, 2).shortages(largest)).isEmpty();
     }
 }

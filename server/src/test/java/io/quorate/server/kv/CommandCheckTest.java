@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvError;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,7 +25,7 @@ class CommandCheckTest {
 
     private static final KvLimits LIMITS = new KvLimits(8, 16, 490);
 
-    private final CommandCheck check = new CommandCheck(LIMITS);
+    private final CommandCheck check = new CommandCheck(LIMITS, bytes -> Optional.empty());
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1})
@@ -64,10 +66,25 @@ class CommandCheckTest {
         assertChecked(blind(mutations), above, new KvError.TooLarge("transaction", 491, 490));
     }
 
+    @Test
+    void aCommandAboveTheUsualPayloadNeedsAllMembersToReceiveIt() {
+        KvLimits largest = new KvLimits(8, 8 << 20, 16 << 20);
+        CommandCheck mixed = new CommandCheck(largest, bytes -> Optional.of(NodeId.of(3)));
+        KvCommand fitting =
+                command(Transaction.blind(new Mutation.Put("cf", bytes(1), bytes(7 << 20))));
+        KvCommand larger =
+                command(Transaction.blind(new Mutation.Put("cf", bytes(1), bytes(8 << 20))));
+
+        assertThat(mixed.encoded(fitting).size()).isGreaterThan(7 << 20);
+        assertThatThrownBy(() -> mixed.encoded(larger))
+                .hasMessageContaining("too large for node 3, which runs an older release");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1})
     void rangesOfATransactionHaveTheirLimit(int above) {
-        CommandCheck generous = new CommandCheck(new KvLimits(8, 16, 1 << 20));
+        CommandCheck generous =
+                new CommandCheck(new KvLimits(8, 16, 1 << 20), bytes -> Optional.empty());
         KeyRange range = KeyRange.point("cf", bytes(1));
         int half = KvLimits.CONFLICT_RANGES_MAX / 2;
         Transaction transaction =

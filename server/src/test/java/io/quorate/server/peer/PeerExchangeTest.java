@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
 import io.quorate.api.Envelope;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.kv.ProgramId;
@@ -56,6 +57,18 @@ class PeerExchangeTest {
         second.setOwnClientAddress("x");
         peers.advance(2_000);
         assertThat(directory.clientAddress(members.get(1))).isEqualTo("10.0.0.2:7");
+    }
+
+    @Test
+    void aMemberThatReportsNoPayloadSizeReceivesTheUsualOne() {
+        Membership members = Membership.initial(peers.config(1).members());
+        NodeInfo.Builder info = NodeInfo.newBuilder().setFeatures(Features.NONE.toMessage());
+        directory.record(TWO, 1, info.build());
+        assertThat(directory.unableToReceive(8 << 20, members)).isEmpty();
+        assertThat(directory.unableToReceive(9 << 20, members)).contains(TWO);
+
+        directory.record(TWO, 2, info.setCarriedBytesMax(64 << 20).build());
+        assertThat(directory.unableToReceive(9 << 20, members)).isEmpty();
     }
 
     @Test

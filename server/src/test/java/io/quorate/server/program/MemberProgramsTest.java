@@ -11,6 +11,7 @@ import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.ProgramUse;
+import io.quorate.server.peer.Features;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.TestPeers;
 import java.io.IOException;
@@ -137,5 +138,14 @@ class MemberProgramsTest {
         public Bytes run(ProgramContext context, List<Bytes> arguments) {
             return Bytes.EMPTY;
         }
+    }
+
+    @Test
+    void aNodeThatLacksAProgramOfTheReleaseIsToBeUpgraded() {
+        ProgramId etcd = new ProgramId("etcd", 1);
+        directory.introduce(PEER, new Features(Map.of(etcd, "kv-etcd-0.3.0.jar")));
+
+        assertThat(members.problem("etcd", BOTH))
+                .endsWith(": upgrade it to the release that has kv-etcd-0.3.0.jar");
     }
 }

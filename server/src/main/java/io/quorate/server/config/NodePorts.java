@@ -1,0 +1,134 @@
+package io.quorate.server.config;
+
+import io.quorate.api.HostPort;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks whether a node can open its ports, as far as its config alone shows that. */
+public final class NodePorts {
+    private static final String PEER_ADDRESS = ConfigSchema.MEMBERS + ".address";
+
+    private final Config config;
+    private final NodeConfig node;
+
+    private NodePorts(Config config, NodeId self) {
+        this.config = config;
+        this.node = NodeConfigs.of(config, self);
+    }
+
+    private static Optional<NodePorts> of(Config config, NodeId self) {
+        boolean isKnown =
+                config.isStandalone()
+                        || config.members().stream().anyMatch(member -> member.id().equals(self));
+        return isKnown && config.mistakes().isEmpty()
+                ? Optional.of(new NodePorts(config, self))
+                : Optional.empty();
+    }
+
+    /** The ports that a node cannot open; none if the config has other mistakes. */
+    public static List<Mistake> mistakes(Config config, NodeId self) {
+        List<Mistake> mistakes = new ArrayList<>();
+        of(config, self)
+                .ifPresent(
+                        ports -> {
+                            ports.exposure(true).ifPresent(mistakes::add);
+                            mistakes.addAll(ports.collisions());
+                        });
+        return mistakes;
+    }
+
+    /** The mistake that a node has, unless the name of its host stands for a loopback address. */
+    public static Optional<String> warning(Config config, NodeId self) {
+        return of(config, self)
+                .flatMap(ports -> ports.exposure(false))
+                .map(mistake -> mistake.key() + " " + mistake.problem());
+    }
+
+    /** The address for peers, if the transport has a port. */
+    private Optional<HostPort> peerAddress() {
+        Map<String, String> transport = node.settingsOf(Part.TRANSPORT);
+        if (config.isStandalone() || !transport.containsKey("insecure")) {
+            return Optional.empty();
+        }
+        String bind = transport.getOrDefault("bind", "");
+        return node.members().stream()
+                .filter(member -> member.id().equals(node.self()))
+                .map(Member::address)
+                .findFirst()
+                .flatMap(HostPort::findLenient)
+                .map(address -> bind.isEmpty() ? address : new HostPort(bind, address.port()));
+    }
+
+    /**
+     * @param ofNumericHost whether to look at an IP address, or else at a name, which only the
+     *     node's own machine can resolve
+     */
+    private Optional<Mistake> exposure(boolean ofNumericHost) {
+        Map<String, String> transport = node.settingsOf(Part.TRANSPORT);
+        if (!transport.getOrDefault("tls_certificate", "").isEmpty()
+                || "true".equals(transport.get("insecure"))) {
+            return Optional.empty();
+        }
+        String prefix = "transport." + node.transport() + ".";
+        String key = transport.getOrDefault("bind", "").isEmpty() ? PEER_ADDRESS : prefix + "bind";
+        return peerAddress()
+                .map(HostPort::host)
+                .filter(host -> !HostPort.isLoopback(host))
+                .filter(host -> host.matches("[0-9.]+|.*:.*") == ofNumericHost)
+                .map(
+                        host ->
+                                mistake(
+                                        key,
+                                        "'%s' can be reached from other machines, so the node does not listen there without TLS; set %2$stls_certificate, or %2$sinsecure = true if that is meant"
+                                                .formatted(host, prefix)));
+    }
+
+    private List<Mistake> collisions() {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        peerAddress().ifPresent(address -> addresses.put(PEER_ADDRESS, address.toString()));
+        addresses.put(keyOf(ConfigSchema.LISTEN, "client_address"), node.clientAddress());
+        node.frontEnds()
+                .forEach(
+                        (protocol, at) ->
+                                addresses.put(
+                                        keyOf(
+                                                ClientProtocols.listenKey(protocol),
+                                                ClientProtocols.addressKey(protocol)),
+                                        at.listen()));
+        addresses.put(keyOf(ConfigSchema.HTTP_LISTEN, "http_address"), node.httpAddress());
+
+        Map<String, String> owners = new HashMap<>();
+        List<Mistake> mistakes = new ArrayList<>();
+        addresses.forEach(
+                (key, address) -> {
+                    String owner = owners.putIfAbsent(address, key);
+                    if (owner != null && !address.endsWith(":0")) {
+                        mistakes.add(mistake(key, "'" + address + "' is taken by " + owner));
+                    }
+                });
+        return mistakes;
+    }
+
+    private String keyOf(String listenKey, String memberKey) {
+        return config.text(listenKey).isEmpty()
+                ? ConfigSchema.MEMBERS + "." + memberKey
+                : listenKey;
+    }
+
+    private Mistake mistake(String key, String problem) {
+        String origin =
+                config.members().stream()
+                        .filter(member -> key.startsWith(ConfigSchema.MEMBERS))
+                        .filter(member -> member.id().equals(node.self()))
+                        .map(Config.MemberConfig::origin)
+                        .findFirst()
+                        .orElse(config.origin(key));
+        return new Mistake(origin, key, problem);
+    }
+}
