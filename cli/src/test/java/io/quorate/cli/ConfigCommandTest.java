@@ -119,7 +119,7 @@ class ConfigCommandTest {
 
     @Test
     void goodConfigEndsWith0() throws IOException {
-        Files.writeString(file, MEMBERS);
+        Files.writeString(file, MEMBERS + "[transport.grpc]\ninsecure = true\n");
         Cli result = Cli.run("config", "check", file.toString());
         assertThat(result.exit()).isZero();
         assertThat(result.lines()).containsExactly("the config has no mistakes");
