@@ -314,6 +314,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     }
 
     @Override
+    public int carriedBytesMax() {
+        return transport.carriedBytesMax();
+    }
+
+    @Override
     public void updatePeers(List<Member> members) {
         connections.want(members);
         wake();
