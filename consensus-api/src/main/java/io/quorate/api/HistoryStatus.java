@@ -36,7 +36,7 @@ public record HistoryStatus(Optional<String> id, List<Problem> problems) {
         OTHER_HISTORY(
                 "if that is a node of another group, correct the addresses. Otherwise choose the"
                         + " history to keep, stop the other's nodes, and add them with empty"
-                        + " folders by engine().changeMembership"),
+                        + " folders and new IDs by engine().changeMembership"),
 
         /** A peer has another storage than the one that this history knows. */
         DATA_LOST(

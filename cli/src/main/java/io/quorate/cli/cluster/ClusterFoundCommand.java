@@ -61,8 +61,8 @@ final class ClusterFoundCommand extends ClusterCommand {
                 new Json().put("node", config.self().value()).put("request", request),
                 () ->
                         out().printf(
-                                        "node %s founds cluster %s once a majority is up, unless it has one; to take that back, stop it and delete %s%n",
-                                        config.self(), config.cluster(), request));
+                                        "node %s may found cluster %s with a majority, until it stops; if it is not running, at its next start%n",
+                                        config.self(), config.cluster()));
         return ExitCode.DONE;
     }
 

@@ -32,8 +32,19 @@ public record FoundingFiles(NodeConfig config) {
         return requestFile();
     }
 
-    boolean isRequested() {
+    private boolean isRequested() {
         return Files.exists(requestFile());
+    }
+
+    /**
+     * Whether there is a request. It is deleted, so that it counts for this run of the node only.
+     */
+    boolean takeRequest() throws IOException {
+        boolean isRequested = isRequested();
+        if (isRequested) {
+            DurableFiles.delete(requestFile());
+        }
+        return isRequested;
     }
 
     /** The marker, if it says that a cluster with this name was founded. */
@@ -91,11 +102,8 @@ public record FoundingFiles(NodeConfig config) {
                         .formatted(config.self());
     }
 
-    /** Uses up the request, and writes the marker. Call it once the node has a history. */
-    void onFounded() throws IOException {
-        if (isRequested()) {
-            DurableFiles.delete(requestFile());
-        }
+    /** Writes the marker. Call it once the node has a history. */
+    void markFounded() throws IOException {
         Optional<Path> marker = config.foundedFile();
         if (marker.isPresent() && keepsData() && marker().isEmpty()) {
             // Not an atomic write, since nodes on one machine would share its temporary file. The

@@ -13,7 +13,6 @@ import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.io.IOException;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,33 +55,34 @@ final class HistoryService implements NodeService, StatusPart {
     }
 
     private void poll() {
-        Optional<String> history = gate.status().id();
-        if (history.isPresent()) {
-            recordFounding();
-        } else if (files.isRequested()) {
-            gate.found();
-        }
-        scheduler.after(
-                history.isPresent() ? FOUNDED_POLL_MILLIS : NEW_POLL_MILLIS,
-                () -> scheduler.blocking(this::poll));
-    }
-
-    private void recordFounding() {
-        if (!isFounded) {
+        boolean hasHistory = gate.status().id().isPresent();
+        if (hasHistory && !isFounded) {
             isFounded = true;
             // Connections from before do not name the history.
             connections.renew();
         }
         try {
-            files.onFounded();
-        } catch (IOException e) {
-            if (!hasWarned) {
-                hasWarned = true;
-                LOG.warn(
-                        "node {} cannot record that the cluster is founded, so nodes that all lose their data would begin again: {}",
-                        config.self(),
-                        e.toString());
+            if (files.takeRequest()) {
+                gate.found();
             }
+            if (hasHistory) {
+                files.markFounded();
+            }
+        } catch (IOException e) {
+            warnOnce(e);
+        }
+        scheduler.after(
+                hasHistory ? FOUNDED_POLL_MILLIS : NEW_POLL_MILLIS,
+                () -> scheduler.blocking(this::poll));
+    }
+
+    private void warnOnce(IOException failure) {
+        if (!hasWarned) {
+            hasWarned = true;
+            LOG.warn(
+                    "node {} cannot use up a request to found the cluster, or write cluster.founded_file: {}",
+                    config.self(),
+                    failure.toString());
         }
     }
 
