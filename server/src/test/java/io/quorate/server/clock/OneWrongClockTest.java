@@ -136,6 +136,37 @@ class OneWrongClockTest {
     }
 
     @Test
+    void clockThatComesBackInPartDuringARestartAdvancesNothing() {
+        begin(3, -HOUR);
+        restartWithoutThird();
+        succeed(openSession());
+        cluster.stop(1, 2);
+        cluster.clockErrors[1] = -20_000;
+        cluster.start(1, 2);
+        cluster.elect(1);
+        succeed(openSession());
+
+        assertThat(cluster.shortenedMillis()).isLessThan(100);
+    }
+
+    @Test
+    void newLeaderAdvancesNothingBeforeItHasAppliedTheLag() {
+        begin(3, -HOUR);
+        pass(2_000);
+        cluster.cutOff(3);
+        cluster.stop(1, 2);
+        pass(30_000);
+        cluster.start(1, 2);
+        cluster.elect(2);
+        succeed(openSession());
+        cluster.start(3);
+        cluster.elect(3);
+        succeed(plainPut());
+
+        assertThat(cluster.shortenedMillis()).isLessThan(100);
+    }
+
+    @Test
     void outageCountsIfNoDeadlineWasSetBeforeTheThirdClockReturned() {
         begin(3, -HOUR);
         restartWithoutThird();
