@@ -142,11 +142,12 @@ final class GenerationCatchUp {
             // cheaper.
             boolean offers =
                     succession.chain().earlier().isEmpty() && ensureSnapshotHasCurrentMembers();
+            SnapshotStore store = factory.stores().snapshots(current);
+            if (offers && store.isDamaged()) {
+                succession.active().engine().snapshot();
+            }
             Optional<SnapshotInfo> snapshot =
-                    offers
-                            ? SnapshotSource.offer(
-                                    factory.stores().snapshots(current), current.start() + 1)
-                            : Optional.empty();
+                    offers ? SnapshotSource.offer(store, current.start() + 1) : Optional.empty();
             link.send(to, new GenerationReport(current, snapshot.orElse(null)));
         }
     }

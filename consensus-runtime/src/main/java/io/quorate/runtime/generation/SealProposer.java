@@ -66,8 +66,8 @@ final class SealProposer {
     }
 
     /**
-     * Whether the engine shows a membership that is not decided yet; Raft numbers them by their
-     * positions. The old engine would complete that change after {@link Seal.Open}, and then stop
+     * Whether the engine shows a membership that is not decided yet, by its version, which is a
+     * position. The old engine would complete that change after {@link Seal.Open}, and then stop
      * serving members that the next generation needs, before they have learned of it.
      */
     private boolean areMembersChanging() {
