@@ -15,6 +15,7 @@ final class Recovery implements Records.Reader {
 
     private final RaftLog log;
     private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
+    private final Configuration given;
     private Configuration initial;
     private HardState hardState = HardState.NONE;
     private @Nullable SnapshotHeader snapshot;
@@ -25,6 +26,7 @@ final class Recovery implements Records.Reader {
 
     Recovery(RaftLog log, Configuration initial) {
         this.log = log;
+        this.given = initial;
         this.initial = initial;
     }
 
@@ -88,6 +90,14 @@ final class Recovery implements Records.Reader {
         bootstrapped = true;
     }
 
+    /** A node without entries has only waited, so its list of members can still be corrected. */
+    private void preferGivenWhileEmpty() {
+        if (log.lastIndex() == 0 && !initial.equals(given)) {
+            initial = given;
+            bootstrapped = false;
+        }
+    }
+
     /** Whether the group's initial configuration is not recorded yet. */
     boolean lacksBootstrap() {
         return !bootstrapped && snapshot == null;
@@ -127,6 +137,7 @@ final class Recovery implements Records.Reader {
                             + snapshotIndex);
         }
         if (snapshot == null) {
+            preferGivenWhileEmpty();
             found.startAt(0, initial);
         } else {
             found.startAt(snapshotIndex, snapshot.configuration());

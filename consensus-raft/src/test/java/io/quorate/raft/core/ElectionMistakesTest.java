@@ -124,4 +124,13 @@ class ElectionMistakesTest {
         node.receive(3, new RequestVote(term, 99, 99, false));
         assertThat(node.lastSent(RequestVoteReply.class).voteGranted()).isFalse();
     }
+
+    @Test
+    void theFirstListOfMembersCanBeCorrectedOnlyUntilTheLogHasAnEntry() {
+        TestNode corrected = TestNode.of(5).restartedAmong(3);
+        assertThat(corrected.raft.configuration().members()).hasSize(3);
+
+        TestNode edited = corrected.following(2, 1, 0, 1).durable().restartedAmong(1);
+        assertThat(edited.raft.configuration().members()).hasSize(3);
+    }
 }

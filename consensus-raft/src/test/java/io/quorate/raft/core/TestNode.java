@@ -96,6 +96,12 @@ final class TestNode {
         return booted(records, firstLsn, snapshot, applied).durable();
     }
 
+    /** The same node after a restart with another list of voters. */
+    TestNode restartedAmong(int voters) {
+        return new TestNode(config, Membership.initial(members(voters)), 8)
+                .restartedWith(effects.records, 1, Optional.empty(), 0);
+    }
+
     /** The same node after a crash, before the record of its new boot count is durable. */
     TestNode booted() {
         return booted(effects.records, 1, Optional.empty(), 0);

@@ -111,14 +111,18 @@ final class Contact {
      * Grants or refuses a pass, for a node that has a history.
      *
      * @param wasAdded whether a change of the membership has made, or kept, the peer a member
+     * @param isMisled see {@link Belongs#isMisled}, for this node
      */
-    void judge(HistoryStore store, boolean wasAdded, Passes passes) {
+    void judge(HistoryStore store, boolean wasAdded, boolean isMisled, Passes passes) {
         History own = store.history().orElseThrow();
         if (hello != null) {
             boolean isSame = history().filter(theirs -> cannotConflict(own, theirs)).isPresent();
             if (isSame && hello.standing() instanceof Belongs belongs) {
-                // Misled nodes could elect each other. A node whose log has added one will not.
-                isAdmitted = !belongs.isMisled() || wasAdded;
+                // Misled nodes could elect each other. A node whose log has added one will not,
+                // and only its log puts the wrong members right.
+                isAdmitted =
+                        (!belongs.isMisled() || wasAdded)
+                                && (!isMisled || belongs.hasAddedReceiver());
                 admitted = hello.sender().incarnation();
                 passes.grant(node, hello.boot(), isAdmitted);
             } else {

@@ -36,10 +36,13 @@ record Hello(
      * The sender has a history.
      *
      * @param listsReceiver whether the receiver is a member, as far as the sender knows
-     * @param isMisled whether the sender's engine counts it as a voter among other initial members
-     *     than the founders. That lasts until it receives a membership from the log
+     * @param hasAddedReceiver whether a change of the members has made, or kept, it one
+     * @param isMisled whether the sender's engine has other initial members than the founders. That
+     *     lasts until it receives a membership from the log
      */
-    record Belongs(History history, boolean listsReceiver, boolean isMisled) implements Standing {}
+    record Belongs(
+            History history, boolean listsReceiver, boolean hasAddedReceiver, boolean isMisled)
+            implements Standing {}
 
     /**
      * The sender has no history yet.
@@ -71,6 +74,7 @@ record Hello(
         if (standing instanceof Belongs belongs) {
             belongs.history.writeTo(out);
             out.writeBoolean(belongs.listsReceiver);
+            out.writeBoolean(belongs.hasAddedReceiver);
             out.writeBoolean(belongs.isMisled);
         } else if (standing instanceof Fresh fresh) {
             Fields.nodes(out, fresh.voters);
@@ -106,7 +110,8 @@ record Hello(
 
     private static Standing readStanding(DataInputStream in) throws IOException {
         return in.readBoolean()
-                ? new Belongs(History.readFrom(in), in.readBoolean(), in.readBoolean())
+                ? new Belongs(
+                        History.readFrom(in), in.readBoolean(), in.readBoolean(), in.readBoolean())
                 : new Fresh(Fields.nodes(in), in.readLong(), in.readBoolean());
     }
 }

@@ -107,13 +107,15 @@ final class HistoryHandshake {
             contacts.values().forEach(Contact::hurry);
         }
         if (store.history().isPresent()) {
+            boolean isMisled = list.isMisled(store.history().orElseThrow(), current);
             contacts.forEach(
                     (node, contact) ->
-                            contact.judge(
-                                    store,
-                                    current.version() > 0 && current.contains(node),
-                                    passes));
+                            contact.judge(store, wasAdded(node, current), isMisled, passes));
         }
+    }
+
+    private static boolean wasAdded(NodeId node, Membership current) {
+        return current.version() > 0 && current.contains(node);
     }
 
     private Bootstrap.Survey survey(List<NodeId> peers, long now) {
@@ -192,6 +194,7 @@ final class HistoryHandshake {
                         : new Hello.Belongs(
                                 own.get(),
                                 listsPeer(own.get(), to, current),
+                                wasAdded(to, current),
                                 list.isMisled(own.get(), current)));
     }
 

@@ -101,7 +101,7 @@ final class MemberList {
     boolean isMisled(History history, Membership current) {
         return history.origin() != Origin.SHARED
                 && current.version() == 0
-                && current.voters().contains(self)
+                && (history.origin() == Origin.FOUNDED || current.voters().contains(self))
                 && !current.voters().equals(history.voters());
     }
 

@@ -56,10 +56,10 @@ class HistoryFormatsTest {
 
     @Test
     void hellosAreSentAsTheyWereAndMayGrow() {
-        Hello belongs = hello(new Hello.Belongs(FOUNDED, true, false));
+        Hello belongs = hello(new Hello.Belongs(FOUNDED, true, true, false));
         Hello fresh = hello(new Hello.Fresh(VOTERS, 9, true));
 
-        assertThat(belongs.encode()).isEqualTo(bytes(HELLO_HEAD + "01" + HISTORY + "0100"));
+        assertThat(belongs.encode()).isEqualTo(bytes(HELLO_HEAD + "01" + HISTORY + "010100"));
         assertThat(fresh.encode())
                 .isEqualTo(bytes(HELLO_HEAD + "00" + "0000000100000001" + "000000000000000901"));
         assertThat(Hello.decode(bytes(belongs.encode().toHex() + "ffff"))).isEqualTo(belongs);
@@ -69,7 +69,7 @@ class HistoryFormatsTest {
     @Test
     void everyTruncationIsRefused() {
         Bytes record = bytes(RECORD);
-        Bytes hello = hello(new Hello.Belongs(FOUNDED, true, false)).encode();
+        Bytes hello = hello(new Hello.Belongs(FOUNDED, true, true, false)).encode();
         for (int size = 0; size < record.size(); size++) {
             Bytes cut = record.slice(0, size);
             assertThatThrownBy(() -> read(cut)).isInstanceOf(ConsensusException.class);

@@ -189,4 +189,18 @@ class HistoryGateTest {
         assertThat(rig.passes("a1", "a3")).isTrue();
         assertThat(rig.node("a2").id()).isEqualTo(rig.node("a4").id());
     }
+
+    @Test
+    void aLateFounderWithAWrongListHearsNothingUntilItIsRestarted() {
+        rig.start(MAJORITY, "a1", "a2");
+        Node late = rig.start("a3", MAJORITY, voters("a", 1, 3));
+        rig.pass(SETTLE);
+        assertThat(late.problems()).containsExactly(Kind.MEMBER_LIST);
+        assertThat(rig.passes("a1", "a3")).isFalse();
+
+        rig.stop("a3");
+        rig.start(MAJORITY, "a3");
+        assertThat(rig.passes("a1", "a3")).isTrue();
+        assertThat(rig.passes("a3", "a1")).isTrue();
+    }
 }
