@@ -26,8 +26,8 @@ public record HistoryStatus(Optional<String> id, List<Problem> problems) {
                 "start the missing nodes; only if the group is new, and must begin without them,"
                         + " call Replica.found"),
 
-        /** Nodes without a history have different member lists, or different restored states. */
-        FOUNDERS_DIFFER("give all nodes the same list of members, and the same initial state"),
+        /** Nodes without a history have different member lists, quorums, or restored states. */
+        FOUNDERS_DIFFER("give all nodes the same list of members, quorums and initial state"),
 
         /** The node has no data, and the running group has not made it a member. */
         NOT_ADDED("call engine().changeMembership on the group's leader, to add this node"),

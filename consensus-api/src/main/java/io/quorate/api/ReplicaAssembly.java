@@ -93,6 +93,8 @@ record ReplicaAssembly(
                                         storageContext(),
                                         opened,
                                         members.members(),
+                                        engine.provider,
+                                        engine.settings,
                                         founding,
                                         this::connect));
         Transport connected =

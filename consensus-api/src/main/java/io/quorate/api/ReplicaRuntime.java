@@ -31,6 +31,8 @@ public interface ReplicaRuntime {
             StorageContext context,
             Storage storage,
             List<Member> members,
+            EngineProvider engine,
+            Settings settings,
             FoundingRule rule,
             Function<UUID, Transport> transports);
 

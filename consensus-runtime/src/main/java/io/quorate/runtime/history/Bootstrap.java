@@ -53,16 +53,18 @@ final class Bootstrap {
     private final HistoryStore store;
     private final NodeStorage self;
     private final Membership listed;
+    private final GroupSettings settings;
     private final FoundingRule rule;
     private volatile boolean isRequested;
 
     /** Since when enough founders have been up. */
     private OptionalLong enoughSince = OptionalLong.empty();
 
-    Bootstrap(HistoryStore store, Membership listed, FoundingRule rule) {
+    Bootstrap(HistoryStore store, Membership listed, GroupSettings settings, FoundingRule rule) {
         this.store = store;
         this.self = store.self();
         this.listed = listed;
+        this.settings = settings;
         this.rule = rule;
     }
 
@@ -75,6 +77,7 @@ final class Bootstrap {
         return new Fresh(
                 mayFound() ? listed.voters() : List.of(),
                 store.beginning(),
+                settings,
                 store.record().isWarned());
     }
 
@@ -219,6 +222,7 @@ final class Bootstrap {
     private boolean agrees(Hello hello) {
         return store.hasManyGroups()
                 || (fresh(hello).voters().equals(listed.voters())
+                        && fresh(hello).settings().equals(settings)
                         && fresh(hello).beginning() == store.beginning());
     }
 
@@ -270,10 +274,11 @@ final class Bootstrap {
         older.forEach((node, known) -> known.ifPresent(id -> first.add(new NodeStorage(node, id))));
         Origin origin = older.isEmpty() ? Origin.FOUNDED : Origin.INHERITED;
         return History.of(
-                store.hasManyGroups() ? Origin.SHARED : origin,
-                listed.members(),
-                store.beginning(),
-                first);
+                        store.hasManyGroups() ? Origin.SHARED : origin,
+                        listed.members(),
+                        store.beginning(),
+                        first)
+                .with(settings);
     }
 
     private Optional<Problem> whyNotFounded(Survey survey, List<NodeId> missing) {
@@ -288,6 +293,14 @@ final class Bootstrap {
                         "and node %s would begin with different states, as if only one had been"
                                 + " restored, or from another backup",
                         hello.from());
+            }
+            if (other.settings().contradict(settings) && missing.contains(hello.from())) {
+                return waiting(
+                        Kind.FOUNDERS_DIFFER,
+                        "would found a group with the setting %s, and node %s with %s",
+                        settings,
+                        hello.from(),
+                        other.settings());
             }
             if (!agrees(hello) && missing.contains(hello.from())) {
                 return waiting(

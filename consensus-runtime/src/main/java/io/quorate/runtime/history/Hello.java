@@ -37,8 +37,8 @@ record Hello(
      *
      * @param listsReceiver whether the receiver is a member, as far as the sender knows
      * @param hasAddedReceiver whether a change of the members has made, or kept, it one
-     * @param isMisled whether the sender's engine has other initial members than the founders. That
-     *     lasts until it receives a membership from the log
+     * @param isMisled whether the sender's engine has other initial members or settings than the
+     *     founders. That lasts until it receives a membership from the log
      */
     record Belongs(
             History history, boolean listsReceiver, boolean hasAddedReceiver, boolean isMisled)
@@ -51,7 +51,8 @@ record Hello(
      * @param beginning see {@link History#beginning}
      * @param isWarned see {@link HistoryRecord#isWarned}
      */
-    record Fresh(List<NodeId> voters, long beginning, boolean isWarned) implements Standing {}
+    record Fresh(List<NodeId> voters, long beginning, GroupSettings settings, boolean isWarned)
+            implements Standing {}
 
     NodeId from() {
         return sender.node();
@@ -79,6 +80,7 @@ record Hello(
         } else if (standing instanceof Fresh fresh) {
             Fields.nodes(out, fresh.voters);
             out.writeLong(fresh.beginning);
+            out.writeUTF(fresh.settings.text());
             out.writeBoolean(fresh.isWarned);
         }
     }
@@ -112,6 +114,10 @@ record Hello(
         return in.readBoolean()
                 ? new Belongs(
                         History.readFrom(in), in.readBoolean(), in.readBoolean(), in.readBoolean())
-                : new Fresh(Fields.nodes(in), in.readLong(), in.readBoolean());
+                : new Fresh(
+                        Fields.nodes(in),
+                        in.readLong(),
+                        new GroupSettings(in.readUTF()),
+                        in.readBoolean());
     }
 }

@@ -26,10 +26,16 @@ import java.util.stream.Stream;
  *     people, and in calls between nodes
  * @param founders the initial members; none for {@link Origin#SHARED}
  * @param beginning a hash of the snapshot that the founders began with; 0 if they were empty
+ * @param settings the founders' {@link GroupSettings}
  * @param storages sorted, and only ever added to
  */
 record History(
-        Origin origin, UUID id, List<Member> founders, long beginning, List<NodeStorage> storages) {
+        Origin origin,
+        UUID id,
+        List<Member> founders,
+        long beginning,
+        GroupSettings settings,
+        List<NodeStorage> storages) {
 
     /** How the storages were collected, which decides what they prove. */
     enum Origin {
@@ -69,7 +75,11 @@ record History(
     static History of(
             Origin origin, List<Member> founders, long beginning, Collection<NodeStorage> first) {
         UUID id = Collections.min(first.stream().map(NodeStorage::incarnation).toList());
-        return new History(origin, id, founders, beginning, List.copyOf(first));
+        return new History(origin, id, founders, beginning, GroupSettings.NONE, List.copyOf(first));
+    }
+
+    History with(GroupSettings ofFounders) {
+        return new History(origin, id, founders, beginning, ofFounders, storages);
     }
 
     /** The voters among the founders. */
@@ -85,7 +95,8 @@ record History(
         return !Collections.disjoint(storages, other.storages)
                 && !contradicts(other)
                 && !other.contradicts(this)
-                && (!areFounded || voters().equals(other.voters()));
+                && (!areFounded
+                        || (voters().equals(other.voters()) && settings.equals(other.settings)));
     }
 
     /** Whether this history knows otherwise a storage that {@code other} has as a node's first. */
@@ -128,7 +139,7 @@ record History(
 
     private History with(Origin newOrigin, UUID newId, List<NodeStorage> more) {
         List<NodeStorage> all = Stream.concat(storages.stream(), more.stream()).toList();
-        return new History(newOrigin, newId, founders, beginning, all);
+        return new History(newOrigin, newId, founders, beginning, settings, all);
     }
 
     void writeTo(DataOutputStream out) throws IOException {
@@ -136,6 +147,7 @@ record History(
         Fields.uuid(out, id);
         Fields.members(out, founders);
         out.writeLong(beginning);
+        out.writeUTF(settings.text());
         out.writeInt(storages.size());
         for (NodeStorage storage : storages) {
             storage.writeTo(out);
@@ -147,10 +159,11 @@ record History(
         UUID id = Fields.uuid(in);
         List<Member> founders = Fields.members(in);
         long beginning = in.readLong();
+        GroupSettings settings = new GroupSettings(in.readUTF());
         List<NodeStorage> storages = new ArrayList<>();
         for (int left = Fields.count(in); left > 0; left--) {
             storages.add(NodeStorage.readFrom(in));
         }
-        return new History(origin, id, founders, beginning, storages);
+        return new History(origin, id, founders, beginning, settings, storages);
     }
 }

@@ -50,12 +50,17 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     public record Setup(
             ClusterId cluster,
             List<Member> members,
+            GroupSettings settings,
             FoundingRule rule,
             Consumer<Problem> onProblem) {
 
         /** A setup that logs each problem, with the remedy for an application. */
-        public Setup(ClusterId cluster, List<Member> members, FoundingRule rule) {
-            this(cluster, members, rule, problem -> LOG.warn("{}", problem.message()));
+        public Setup(
+                ClusterId cluster,
+                List<Member> members,
+                GroupSettings settings,
+                FoundingRule rule) {
+            this(cluster, members, settings, rule, problem -> LOG.warn("{}", problem.message()));
         }
     }
 
@@ -91,8 +96,8 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         this.store = store;
         this.transport = transport;
         this.lanes = lanes;
-        this.list = new MemberList(self, setup.members(), store.history());
-        this.bootstrap = new Bootstrap(store, list.listed(), setup.rule());
+        this.list = new MemberList(self, setup.members(), setup.settings(), store.history());
+        this.bootstrap = new Bootstrap(store, list.listed(), setup.settings(), setup.rule());
         this.handshake = new HistoryHandshake(cluster, store, list, bootstrap, passes, transport);
         this.problems = new Problems(self, setup.onProblem());
         this.connections = new Connections(self, list, transport);
@@ -109,7 +114,8 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     public static HistoryGate open(
             Setup setup, HistoryStore store, Transport transport, Lanes lanes) {
         try {
-            store.beginAlone(setup.members());
+            store.beginAlone(setup.members(), setup.settings());
+            store.refuseEdited(setup.settings());
             return new HistoryGate(setup, store, transport, lanes);
         } catch (RuntimeException | Error e) {
             lanes.close();

@@ -209,10 +209,31 @@ public final class HistoryStore {
     }
 
     /**
+     * Refuses a founder's edited settings while its engine would take its quorums from them. They
+     * may let it decide alone, which no peer could prevent.
+     */
+    void refuseEdited(GroupSettings settings) {
+        boolean hasSeenChange = isReplacement || !record.lists().isEmpty();
+        History own = history().orElse(null);
+        if (own != null
+                && !hasSeenChange
+                && own.voters().size() > 1
+                && own.voters().contains(self.node())
+                && own.settings().contradict(settings)) {
+            throw new ConsensusError.Invalid(
+                            ("node %s is started with the setting %s, but its group began with %s;"
+                                            + " put that back. It may be edited once this node has"
+                                            + " seen a change of the members, also one to the same")
+                                    .formatted(self.node(), settings, own.settings()))
+                    .asException();
+        }
+    }
+
+    /**
      * Gives a history to a storage that needs no peer for that: one that has run without an
      * identity, or that of a sole voter, whose engine decides without any message.
      */
-    void beginAlone(List<Member> listed) {
+    void beginAlone(List<Member> listed, GroupSettings settings) {
         if (history().isPresent()) {
             return;
         }
@@ -222,9 +243,9 @@ public final class HistoryStore {
         first.add(self);
         if (!peers.isEmpty()) {
             Origin origin = hasManyGroups ? Origin.SHARED : Origin.INHERITED;
-            save(record.with(History.of(origin, listed, 0, first)));
+            save(record.with(History.of(origin, listed, 0, first).with(settings)));
         } else if (isSoleVoter && !isReplacement) {
-            save(record.with(History.of(Origin.FOUNDED, listed, beginning, first)));
+            save(record.with(History.of(Origin.FOUNDED, listed, beginning, first).with(settings)));
         } else if (hasVoted) {
             throw new ConsensusError.Invalid(
                             ("node %s has run without peers, and its list of members now has other"

@@ -16,11 +16,14 @@ final class MemberList {
     private final NodeId self;
     private final Membership listed;
     private final Membership initial;
+    private final GroupSettings settings;
 
     /** Whether the storage had a history at the start, which the list can contradict. */
     private final boolean wasFounded;
 
-    MemberList(NodeId self, List<Member> members, Optional<History> stored) {
+    MemberList(
+            NodeId self, List<Member> members, GroupSettings settings, Optional<History> stored) {
+        this.settings = settings;
         this.self = self;
         this.listed = Membership.initial(members);
         Optional<History> group = stored.filter(history -> history.origin() != Origin.SHARED);
@@ -99,6 +102,14 @@ final class MemberList {
 
     /** See {@link Hello.Belongs#isMisled}. */
     boolean isMisled(History history, Membership current) {
+        return hasOtherVoters(history, current) || hasOtherSettings(history, current);
+    }
+
+    private boolean hasOtherSettings(History history, Membership current) {
+        return current.version() == 0 && settings.contradict(history.settings());
+    }
+
+    private boolean hasOtherVoters(History history, Membership current) {
         return history.origin() != Origin.SHARED
                 && current.version() == 0
                 && (history.origin() == Origin.FOUNDED || current.voters().contains(self))
@@ -108,7 +119,15 @@ final class MemberList {
     /** The problem with a list that fits no membership which the group is known to have had. */
     Optional<Problem> problem(HistoryRecord record, Membership current) {
         History history = record.history().orElseThrow();
-        if (!isMisled(history, current) && (!wasFounded || fits(record, current))) {
+        if (hasOtherSettings(history, current)) {
+            String text = "node %s is started with the setting %s, but its group began with %s";
+            return Optional.of(
+                    new Problem(
+                            Kind.FOUNDERS_DIFFER,
+                            self,
+                            text.formatted(self, settings, history.settings())));
+        }
+        if (!hasOtherVoters(history, current) && (!wasFounded || fits(record, current))) {
             return Optional.empty();
         }
         return Optional.of(

@@ -5,6 +5,7 @@ import io.quorate.api.FoundingRule;
 import io.quorate.api.LogFormat;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Transport;
+import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.LaneSource;
@@ -37,7 +38,8 @@ public record NodeEnvironment(
     /** Puts the gate that keeps other histories out before a node's transport. Internal. */
     public HistoryGate gate(ReplicaRuntime.NodePlan plan, HistoryStore store, Transport transport) {
         return HistoryGate.open(
-                new HistoryGate.Setup(plan.cluster(), plan.nodes(), FoundingRule.MAJORITY),
+                new HistoryGate.Setup(
+                        plan.cluster(), plan.nodes(), GroupSettings.NONE, FoundingRule.MAJORITY),
                 store,
                 transport,
                 lanes.ownLanes("history"));

@@ -15,6 +15,7 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.Lanes;
@@ -188,7 +189,8 @@ public final class RepairableGroup {
                 HistoryStore.ofDamagedGroup(
                         context.node(), storage, UUID.randomUUID(), stored.byLog().keySet());
         return HistoryGate.withThread(
-                new HistoryGate.Setup(context.cluster(), configured, FoundingRule.MANUAL),
+                new HistoryGate.Setup(
+                        context.cluster(), configured, GroupSettings.NONE, FoundingRule.MANUAL),
                 store,
                 boot -> connector.connect(boot, stored.first()));
     }

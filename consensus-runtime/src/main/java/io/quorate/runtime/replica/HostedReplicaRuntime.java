@@ -6,6 +6,7 @@ import io.quorate.api.EngineProvider;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Settings;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
@@ -14,6 +15,7 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
+import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.Lanes;
@@ -37,12 +39,17 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
             StorageContext context,
             Storage storage,
             List<Member> members,
+            EngineProvider engine,
+            Settings settings,
             FoundingRule rule,
             Function<UUID, Transport> transports) {
         Set<Integer> logs = StoredEngines.read(context.engine(), storage::note, 0).byLog().keySet();
         HistoryStore store = HistoryStore.ofGroup(context.node(), storage, logs, false);
         return HistoryGate.withThread(
-                new HistoryGate.Setup(context.cluster(), members, rule), store, transports);
+                new HistoryGate.Setup(
+                        context.cluster(), members, GroupSettings.of(engine, settings), rule),
+                store,
+                transports);
     }
 
     @Override

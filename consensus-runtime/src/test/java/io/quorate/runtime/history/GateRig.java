@@ -59,6 +59,9 @@ final class GateRig implements AutoCloseable {
     /** Whether the transports tell what the sender presented. */
     boolean tellsSender = true;
 
+    /** The settings of the nodes that start from now on. */
+    GroupSettings settings = new GroupSettings("quorum = majority");
+
     boolean hasManyGroups;
     long hellos;
 
@@ -170,7 +173,8 @@ final class GateRig implements AutoCloseable {
                     hasManyGroups
                             ? HistoryStore.ofNode(idOf(name), storage)
                             : HistoryStore.ofGroup(idOf(name), storage, List.of(0), true);
-            HistoryGate.Setup setup = new HistoryGate.Setup(CLUSTER, members, rule, logged::add);
+            HistoryGate.Setup setup =
+                    new HistoryGate.Setup(CLUSTER, members, settings, rule, logged::add);
             this.gate = HistoryGate.open(setup, store, this, lanes);
             this.membership = gate.initialMembers();
             gate.guard(() -> membership, error -> failure = error);

@@ -21,6 +21,7 @@ class HistoryFormatsTest {
                     + "00000000000000010000000000000002"
                     + "000000010000000100026131000001"
                     + "0000000000000009"
+                    + "000171"
                     + "000000010000000100000000000000010000000000000002";
     private static final String RECORD = "0101" + HISTORY + "00" + "000000010000000100000001";
     private static final String HELLO_HEAD =
@@ -31,8 +32,10 @@ class HistoryFormatsTest {
 
     private static final List<NodeId> VOTERS = List.of(NodeId.of(1));
     private static final NodeStorage STORAGE = new NodeStorage(NodeId.of(1), new UUID(1, 2));
+    private static final GroupSettings SETTINGS = new GroupSettings("q");
     private static final History FOUNDED =
-            History.of(History.Origin.FOUNDED, GateRig.voters("a", 1), 9, List.of(STORAGE));
+            History.of(History.Origin.FOUNDED, GateRig.voters("a", 1), 9, List.of(STORAGE))
+                    .with(SETTINGS);
 
     private static Bytes bytes(String hex) {
         return Bytes.wrap(HexFormat.of().parseHex(hex));
@@ -57,11 +60,12 @@ class HistoryFormatsTest {
     @Test
     void hellosAreSentAsTheyWereAndMayGrow() {
         Hello belongs = hello(new Hello.Belongs(FOUNDED, true, true, false));
-        Hello fresh = hello(new Hello.Fresh(VOTERS, 9, true));
+        Hello fresh = hello(new Hello.Fresh(VOTERS, 9, SETTINGS, true));
 
         assertThat(belongs.encode()).isEqualTo(bytes(HELLO_HEAD + "01" + HISTORY + "010100"));
         assertThat(fresh.encode())
-                .isEqualTo(bytes(HELLO_HEAD + "00" + "0000000100000001" + "000000000000000901"));
+                .isEqualTo(
+                        bytes(HELLO_HEAD + "00" + "0000000100000001" + "000000000000000900017101"));
         assertThat(Hello.decode(bytes(belongs.encode().toHex() + "ffff"))).isEqualTo(belongs);
         assertThat(Hello.decode(fresh.encode())).isEqualTo(fresh);
     }

@@ -4,6 +4,7 @@ import static io.quorate.api.FoundingRule.ALL;
 import static io.quorate.api.FoundingRule.MAJORITY;
 import static io.quorate.runtime.history.GateRig.voters;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.HistoryStatus.Kind;
 import io.quorate.api.Member;
@@ -202,5 +203,37 @@ class HistoryGateTest {
         rig.start(MAJORITY, "a3");
         assertThat(rig.passes("a1", "a3")).isTrue();
         assertThat(rig.passes("a3", "a1")).isTrue();
+    }
+
+    @Test
+    void aNodeWithOtherQuorumsNeitherFoundsNorVotes() {
+        rig.start(MAJORITY, "a1");
+        GroupSettings right = rig.settings;
+        rig.settings = new GroupSettings("quorum = simple:1,3");
+        rig.start(MAJORITY, "a2");
+        assertThat(rig.node("a1").id()).isEmpty();
+        assertThat(rig.node("a2").problems()).containsExactly(Kind.FOUNDERS_DIFFER);
+
+        rig.settings = right;
+        rig.start(MAJORITY, "a3");
+        rig.pass(SETTLE);
+        assertThat(rig.passes("a3", "a1")).isTrue();
+        assertThat(rig.passes("a2", "a1")).isFalse();
+        assertThat(rig.node("a2").problems()).containsExactly(Kind.FOUNDERS_DIFFER);
+    }
+
+    @Test
+    void quorumsMayBeEditedOnlyAfterAChangeOfTheMembers() {
+        rig.start(ALL, "a1", "a2", "a3");
+        rig.node("a2").changeMembers(7, voters("a", 1, 2, 3));
+        rig.pass(SETTLE);
+        rig.stop("a1", "a2");
+        rig.settings = new GroupSettings("quorum = simple:1,3");
+
+        assertThatThrownBy(() -> rig.start(ALL, "a1"))
+                .hasMessageContainingAll("simple:1,3", "majority", "put that back");
+        rig.start("a2", ALL, voters("a", 1, 2, 3)).changeMembers(7, voters("a", 1, 2, 3));
+        rig.pass(SETTLE);
+        assertThat(rig.passes("a2", "a3")).isTrue();
     }
 }

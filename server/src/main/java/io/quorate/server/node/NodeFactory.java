@@ -2,11 +2,14 @@ package io.quorate.server.node;
 
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
+import io.quorate.api.EngineProvider;
+import io.quorate.api.Settings;
 import io.quorate.api.Transport;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.server.access.Gate;
@@ -52,7 +55,10 @@ final class NodeFactory {
     @Singleton
     @Replicated
     @Bean(preDestroy = "close")
-    HistoryGate transport(NodeConfig config, NodeRepair.Parts parts, StoredGroup stored) {
+    HistoryGate transport(
+            NodeConfig config, NodeRepair.Parts parts, StoredGroup stored, Engines engines) {
+        EngineProvider first = engines.needed(stored.firstEngine());
+        Settings settings = Settings.of(first, config.engineSettings(first.name()));
         HistoryStore store =
                 HistoryStore.ofGroup(
                         config.self(), stored.storage(), stored.enginesByLog().keySet(), true);
@@ -61,6 +67,7 @@ final class NodeFactory {
                 new HistoryGate.Setup(
                         config.cluster(),
                         config.members(),
+                        GroupSettings.of(first, settings),
                         new FoundingFiles(config).rule(store.isEmpty()),
                         problem -> {});
         return HistoryGate.withThread(
