@@ -112,6 +112,7 @@ final class Bootstrap {
         for (Hello hello : answers) {
             History history = historyOf(hello);
             if (((Belongs) hello.standing()).listsReceiver()
+                    && store.record().awaited().map(history::hasId).orElse(true)
                     && !isAccused(history, founded)
                     && !hasOtherBeginning(history)) {
                 store.save(

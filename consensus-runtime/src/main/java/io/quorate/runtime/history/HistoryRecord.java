@@ -17,23 +17,33 @@ import java.util.function.IntFunction;
  * @param history empty until the node has founded or joined one
  * @param isWarned whether the node has heard of a history that it could not join. It may then have
  *     lost its data, or have a wrong list, so only all voters together may found with it
+ * @param awaited the ID of the only history that the node may join, since it has a state of it
  * @param lists the voters, and the members, of the latest memberships that the node has seen
  */
-record HistoryRecord(Optional<History> history, boolean isWarned, List<List<NodeId>> lists) {
+record HistoryRecord(
+        Optional<History> history,
+        boolean isWarned,
+        Optional<String> awaited,
+        List<List<NodeId>> lists) {
 
     /** The key of the record, above those of generations and sessions. */
     static final int KEY = (1 << 30) + (3 << 16);
 
-    private static final HistoryRecord NONE = new HistoryRecord(Optional.empty(), false, List.of());
+    private static final HistoryRecord NONE =
+            new HistoryRecord(Optional.empty(), false, Optional.empty(), List.of());
     private static final int VERSION = 1;
     private static final int LISTS_MAX = 64;
 
     HistoryRecord with(History newHistory) {
-        return new HistoryRecord(Optional.of(newHistory), false, lists);
+        return new HistoryRecord(Optional.of(newHistory), false, Optional.empty(), lists);
     }
 
     HistoryRecord warned() {
-        return new HistoryRecord(history, true, lists);
+        return new HistoryRecord(history, true, awaited, lists);
+    }
+
+    HistoryRecord awaiting(String id) {
+        return new HistoryRecord(history, isWarned, Optional.of(id), lists);
     }
 
     HistoryRecord withList(List<NodeId> list) {
@@ -44,7 +54,7 @@ record HistoryRecord(Optional<History> history, boolean isWarned, List<List<Node
         latest.add(list);
         int first = Math.max(0, latest.size() - LISTS_MAX);
         return new HistoryRecord(
-                history, isWarned, List.copyOf(latest.subList(first, latest.size())));
+                history, isWarned, awaited, List.copyOf(latest.subList(first, latest.size())));
     }
 
     Bytes encode() {
@@ -56,6 +66,7 @@ record HistoryRecord(Optional<History> history, boolean isWarned, List<List<Node
                         history.get().writeTo(out);
                     }
                     out.writeBoolean(isWarned);
+                    out.writeUTF(awaited.orElse(""));
                     out.writeInt(lists.size());
                     for (List<NodeId> list : lists) {
                         Fields.nodes(out, list);
@@ -90,10 +101,11 @@ record HistoryRecord(Optional<History> history, boolean isWarned, List<List<Node
         Optional<History> history =
                 in.readBoolean() ? Optional.of(History.readFrom(in)) : Optional.empty();
         boolean isWarned = in.readBoolean();
+        Optional<String> awaited = Optional.of(in.readUTF()).filter(id -> !id.isEmpty());
         List<List<NodeId>> lists = new ArrayList<>();
         for (int left = Fields.count(in); left > 0; left--) {
             lists.add(Fields.nodes(in));
         }
-        return new HistoryRecord(history, isWarned, List.copyOf(lists));
+        return new HistoryRecord(history, isWarned, awaited, List.copyOf(lists));
     }
 }

@@ -136,6 +136,11 @@ public final class HistoryStore {
         return HistoryRecord.read(storage::note).history().map(history -> history.id().toString());
     }
 
+    /** Lets a new storage join only the history with this ID, whose state it is given. */
+    public static void reserveFor(String id, Storage storage) {
+        storage.putNote(HistoryRecord.KEY, HistoryRecord.read(storage::note).awaiting(id).encode());
+    }
+
     /** Whether two storages belong to different histories. False if either has none. */
     public static boolean areApart(Storage one, Storage other) {
         Optional<History> first = HistoryRecord.read(one::note).history();

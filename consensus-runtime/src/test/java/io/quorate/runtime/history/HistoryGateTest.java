@@ -10,10 +10,14 @@ import io.quorate.api.HistoryStatus.Kind;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
+import io.quorate.api.Storage;
 import io.quorate.runtime.history.GateRig.Node;
+import io.quorate.runtime.host.Incarnations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -235,5 +239,24 @@ class HistoryGateTest {
         rig.start("a2", ALL, voters("a", 1, 2, 3)).changeMembers(7, voters("a", 1, 2, 3));
         rig.pass(SETTLE);
         assertThat(rig.passes("a2", "a3")).isTrue();
+    }
+
+    @Test
+    void aReplacementJoinsOnlyTheHistoryWhoseStateItHas() {
+        rig.start(ALL, "a1", "a2", "a3", "b1", "b2", "b3");
+        Optional<String> own = rig.node("a1").id();
+        rig.stop("a3");
+        rig.wipe("a3");
+        try (Storage storage = rig.open("a3")) {
+            HistoryStore.reserveFor(own.orElseThrow(), storage);
+            Incarnations.replaceAt(9, storage, 0);
+        }
+        rig.redirects.putAll(Map.of("a1", "b1", "a2", "b2", "a3", "b3", "b3", "a3"));
+        rig.start(ALL, "a3");
+        assertThat(rig.node("a3").id()).isEmpty();
+
+        rig.redirects.clear();
+        rig.pass(SETTLE);
+        assertThat(rig.node("a3").id()).isEqualTo(own);
     }
 }

@@ -17,6 +17,7 @@ import io.quorate.kv.v1.StateRequest;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.JoinPoint;
+import io.quorate.runtime.history.HistoryStore;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
@@ -166,7 +167,7 @@ public final class NodeRejoin {
             return false;
         }
         try {
-            fetch(leader.get());
+            fetch(leader.get(), historyOf(leader.get(), statuses));
             return true;
         } catch (KvFailure e) {
             LOG.warn(
@@ -181,7 +182,16 @@ public final class NodeRejoin {
         }
     }
 
-    private void fetch(MemberStatus leader) throws IOException {
+    /** Empty if the node has not answered, or runs a build without histories. */
+    private static Optional<String> historyOf(MemberStatus node, List<StatusReply> statuses) {
+        return statuses.stream()
+                .filter(status -> status.getNode() == node.getNode())
+                .map(StatusReply::getHistory)
+                .filter(id -> !id.isEmpty())
+                .findFirst();
+    }
+
+    private void fetch(MemberStatus leader, Optional<String> history) throws IOException {
         KvConnection connection = PeerConnections.open(config, leader.getClientAddress());
         try (StateReceiver receiver = new StateReceiver()) {
             receiver.request(
@@ -191,7 +201,7 @@ public final class NodeRejoin {
             folder.setAside()
                     .ifPresent(
                             to -> LOG.warn("node {} keeps its old files in {}", config.self(), to));
-            write(point, receiver);
+            write(point, history, receiver);
             LOG.info(
                     "node {} joins again from the snapshot of node {} at position {}",
                     config.self(),
@@ -216,9 +226,11 @@ public final class NodeRejoin {
         return JoinPoint.decode(Bytes.wrap(reply.getJoinPoint().toByteArray()));
     }
 
-    private void write(JoinPoint point, StateReceiver receiver) throws IOException {
+    private void write(JoinPoint point, Optional<String> history, StateReceiver receiver)
+            throws IOException {
         String engine = point.generation().origin();
         try (Storage storage = open(engine)) {
+            history.ifPresent(id -> HistoryStore.reserveFor(id, storage));
             point.writeTo(
                     storage,
                     Node.GROUP,
