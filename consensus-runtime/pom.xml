@@ -42,5 +42,11 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- TLC, the model checker for src/spec. -->
+      <groupId>de.hhu.stups</groupId>
+      <artifactId>tlatools</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
