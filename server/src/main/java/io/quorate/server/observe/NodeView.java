@@ -113,6 +113,17 @@ final class NodeView {
      * exceptionally, and may not complete while the node is catching up.
      */
     CompletionStage<Optional<String>> notReady() {
+        // The read may have been on its way to a leader that was lost just then.
+        return readProblem()
+                .thenCompose(
+                        problem ->
+                                problem.isEmpty()
+                                        ? CompletableFuture.completedFuture(problem)
+                                        : serving.settledState()
+                                                .thenCompose(state -> readProblem()));
+    }
+
+    private CompletionStage<Optional<String>> readProblem() {
         if (divergence.divergence().isPresent()) {
             return CompletableFuture.completedFuture(Optional.of("has diverged"));
         }
