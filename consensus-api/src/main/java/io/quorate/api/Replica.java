@@ -253,6 +253,15 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
+     * Why commands would fail at this replica even while a linearizable {@link #read} succeeds;
+     * empty if it knows no reason. A health check asks for both. What stops only {@link #submit}
+     * counts once that has been called. Never blocks.
+     */
+    public Optional<String> writeProblem() {
+        return sessions.writeProblem();
+    }
+
+    /**
      * Proposes a command that the state machine does not see. Its position can serve as a fencing
      * token.
      */

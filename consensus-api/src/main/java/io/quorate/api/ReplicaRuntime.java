@@ -205,6 +205,11 @@ public interface ReplicaRuntime {
         /** The error of the first {@link #fail}. */
         Optional<ConsensusError> failure();
 
+        /** See {@link Replica#writeProblem}. */
+        default Optional<String> writeProblem() {
+            return Optional.empty();
+        }
+
         @Override
         void close();
     }

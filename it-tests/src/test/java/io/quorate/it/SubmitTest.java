@@ -269,6 +269,7 @@ class SubmitTest {
         group.start(1, 2);
         int leader = group.leader();
         join(group.replica(leader).propose(Bytes.utf8("old"))).orElseThrow();
+        assertThat(group.replica(leader).writeProblem()).as("before any submit").isEmpty();
 
         // Every attempt must fail. On a slow machine, one may time out before it learns why.
         TransportRig.await(
@@ -278,6 +279,7 @@ class SubmitTest {
                                 .getCause()
                                 .getMessage()
                                 .contains("node 3 does not answer"));
+        assertThat(group.replica(leader).writeProblem()).get().asString().contains("node 3");
 
         group.start(3);
         TransportRig.await(
@@ -288,6 +290,7 @@ class SubmitTest {
                                         .submit("k", "b")
                                         .handle((result, failure) -> failure == null)));
         assertThat(group.journal(leader).commands).containsExactly("old", "b");
+        assertThat(group.replica(leader).writeProblem()).isEmpty();
     }
 
     @Test

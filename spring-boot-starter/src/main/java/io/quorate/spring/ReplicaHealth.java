@@ -52,7 +52,8 @@ record ReplicaHealth(String status, Map<String, Object> details) {
                         problem ->
                                 replica.engine().status().leader().isEmpty()
                                         ? "knows no leader"
-                                        : problem);
+                                        : problem)
+                .or(() -> replica.writeProblem().map(why -> "takes no commands: " + why));
     }
 
     private static Optional<String> readProblem(Replica replica) {

@@ -53,6 +53,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private final boolean lacksRows;
 
     private volatile @Nullable Running running;
+    private volatile boolean hasSubmitted;
     private @Nullable ConsensusError failure;
 
     /**
@@ -185,6 +186,9 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public CompletionStage<Bytes> submit(@Nullable String name, Bytes command) {
+        if (!hasSubmitted) {
+            hasSubmitted = true;
+        }
         SessionCommand.Key key =
                 name == null
                         ? null
@@ -247,6 +251,15 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     @Override
     public synchronized Optional<ConsensusError> failure() {
         return Optional.ofNullable(failure);
+    }
+
+    @Override
+    public Optional<String> writeProblem() {
+        if (context.storage().lacksSpace()) {
+            return Optional.of(
+                    "its log has no space for its next segment; enlarge the disk, or delete other files on it");
+        }
+        return hasSubmitted ? running().proposer.obstacle(true) : Optional.empty();
     }
 
     @Override

@@ -98,7 +98,8 @@ final class SessionProposer {
         return deduplicator.isInUse() || (!needsRows && clocks.wasBlankDecided());
     }
 
-    private Optional<String> obstacle(boolean needsRows) {
+    /** Why the members do not allow the group's first session command; empty if they do. */
+    Optional<String> obstacle(boolean needsRows) {
         if (isChecked(needsRows)) {
             return Optional.empty();
         }
