@@ -197,4 +197,10 @@ class BatchesTest {
         assertThat(other.ask("incr b", "incr b")).isEqualTo(":1 :2");
         assertThat(client.replies()).matches(":1 -ERR .*reply exceeds.* :2");
     }
+
+    @Test
+    void aReadHasRoomFor8MiBOfValuesWithTheirFraming() {
+        client.ask("setrange big 1048575 x");
+        assertThat(client.ask("mget" + " big".repeat(8)).length()).isGreaterThan(8 << 20);
+    }
 }

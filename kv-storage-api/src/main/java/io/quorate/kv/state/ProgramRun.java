@@ -77,7 +77,8 @@ record ProgramRun(
 
     private Bytes checked(Bytes reply) {
         draft.charges().requireUninterrupted();
-        if (reply.size() > REPLY_BYTES_MAX) {
+        // The reply of a query has room for the largest value with its framing.
+        if (reply.size() > REPLY_BYTES_MAX + (isQuery() ? 1 << 10 : 0)) {
             throw new KvException(
                     new KvError.TooLarge("a program's reply", reply.size(), REPLY_BYTES_MAX));
         }

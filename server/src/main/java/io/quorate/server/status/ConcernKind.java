@@ -39,6 +39,8 @@ public enum ConcernKind {
     MEMBER_LIST,
     /** A node with a member's number has another history, or has lost its data. */
     OTHER_HISTORY,
+    /** Two members differ in a setting that safety needs equal. */
+    SETTINGS_DIFFER,
     /** A change of engine makes no progress. */
     ENGINE_CHANGE,
     /**

@@ -72,11 +72,12 @@ final class DifferingSettings implements NodeInfoPart, StatusPart {
             firstDifference(status.node(), own, member.id())
                     .ifPresent(
                             problem ->
-                                    reply.addConcernsBuilder()
-                                            .setKind("settings-differ")
-                                            .setProblem(problem)
-                                            .setRemedy(
-                                                    "give all nodes the value that the cluster has run with, and restart those that you change"));
+                                    StatusPart.concern(
+                                            reply,
+                                            ConcernKind.SETTINGS_DIFFER,
+                                            problem,
+                                            "give all nodes the value that the cluster has run with, and restart those that you change",
+                                            ""));
         }
     }
 
