@@ -231,7 +231,7 @@ final class Contact {
         }
         boolean isUnknownStorage =
                 hello == null
-                        ? older != null && !isAdmitted
+                        ? older != null && !isAdmitted && isRecent(now)
                         : hello.standing() instanceof Hello.Fresh fresh
                                 && !fresh.voters().isEmpty()
                                 && own.knowsOtherwise(hello.sender());

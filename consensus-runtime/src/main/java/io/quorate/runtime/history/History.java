@@ -82,6 +82,16 @@ record History(
         return new History(origin, id, founders, beginning, ofFounders, storages);
     }
 
+    /** This history with corrected founders. Those of an inherited one are only a guess. */
+    History withFounders(List<Member> corrected) {
+        return new History(origin, id, corrected, beginning, settings, storages);
+    }
+
+    /** The voters among the founders whose storage is unknown. */
+    List<NodeId> unmetVoters() {
+        return voters().stream().filter(voter -> incarnationsOf(voter).isEmpty()).toList();
+    }
+
     /** The voters among the founders. */
     List<NodeId> voters() {
         return founders.stream().filter(Member::isVoter).map(Member::id).toList();

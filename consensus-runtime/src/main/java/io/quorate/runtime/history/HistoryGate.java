@@ -91,13 +91,16 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     private long polls;
 
     private HistoryGate(Setup setup, HistoryStore store, Transport transport, Lanes lanes) {
+        GroupSettings settings = store.hasChangedEngine() ? GroupSettings.NONE : setup.settings();
+        store.beginAlone(setup.members(), settings);
+        store.refuseEdited(settings);
         this.cluster = setup.cluster();
         this.self = store.self().node();
         this.store = store;
         this.transport = transport;
         this.lanes = lanes;
-        this.list = new MemberList(self, setup.members(), setup.settings(), store.history());
-        this.bootstrap = new Bootstrap(store, list.listed(), setup.settings(), setup.rule());
+        this.list = new MemberList(self, setup.members(), settings, store.record());
+        this.bootstrap = new Bootstrap(store, list.listed(), settings, setup.rule());
         this.handshake = new HistoryHandshake(cluster, store, list, bootstrap, passes, transport);
         this.problems = new Problems(self, setup.onProblem());
         this.connections = new Connections(self, list, transport);
@@ -114,8 +117,6 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     public static HistoryGate open(
             Setup setup, HistoryStore store, Transport transport, Lanes lanes) {
         try {
-            store.beginAlone(setup.members(), setup.settings());
-            store.refuseEdited(setup.settings());
             return new HistoryGate(setup, store, transport, lanes);
         } catch (RuntimeException | Error e) {
             lanes.close();

@@ -140,7 +140,7 @@ final class HistoryHandshake {
     }
 
     private HistoryRecord learn(History own, Membership current) {
-        History merged = own;
+        History merged = list.corrected(own, current);
         for (Contact contact : contacts.values()) {
             merged =
                     contact.history()

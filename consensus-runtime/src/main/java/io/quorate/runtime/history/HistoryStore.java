@@ -32,6 +32,7 @@ public final class HistoryStore {
     private final NodeStorage self;
     private final UUID boot;
     private final boolean hasManyGroups;
+    private final boolean hasChangedEngine;
     private final Consumer<Bytes> write;
 
     /** The storages of peers that the boot handshake has recorded. */
@@ -55,6 +56,7 @@ public final class HistoryStore {
         this.self = self;
         this.boot = BootTokens.of(opening);
         this.hasManyGroups = keys.equals(NODE_RECORD);
+        this.hasChangedEngine = keys.size() > 1;
         this.write = write;
         this.record = HistoryRecord.read(notes);
         List<Incarnations.Known> known =
@@ -177,6 +179,11 @@ public final class HistoryStore {
         return hasManyGroups;
     }
 
+    /** Whether the group has left its first engine, whose settings then no longer count. */
+    boolean hasChangedEngine() {
+        return hasChangedEngine;
+    }
+
     /** Whether the storage replaces a lost one, so that it may join a history but found none. */
     boolean isReplacement() {
         return isReplacement;
@@ -239,14 +246,19 @@ public final class HistoryStore {
      * identity, or that of a sole voter, whose engine decides without any message.
      */
     void beginAlone(List<Member> listed, GroupSettings settings) {
+        Membership list = Membership.initial(listed);
         if (history().isPresent()) {
+            history()
+                    .filter(own -> own.origin() == Origin.INHERITED)
+                    .ifPresent(own -> revise(own, list));
             return;
         }
-        boolean isSoleVoter =
-                !hasManyGroups && Membership.initial(listed).voters().equals(List.of(self.node()));
+        boolean isSoleVoter = !hasManyGroups && list.voters().equals(List.of(self.node()));
         List<NodeStorage> first = new ArrayList<>(peers);
+        // Shared histories can conflict, but must not over a node that is long gone.
+        first.removeIf(peer -> hasManyGroups && !list.contains(peer.node()));
         first.add(self);
-        if (!peers.isEmpty()) {
+        if (first.size() > 1) {
             Origin origin = hasManyGroups ? Origin.SHARED : Origin.INHERITED;
             save(record.with(History.of(origin, listed, 0, first).with(settings)));
         } else if (isSoleVoter && !isReplacement) {
@@ -260,5 +272,20 @@ public final class HistoryStore {
                                     .formatted(self.node()))
                     .asException();
         }
+    }
+
+    /**
+     * Adds the peers that an inherited history has met since, and lets the list take back voters
+     * that were never met: it may have been lengthened along with the upgrade.
+     */
+    private void revise(History inherited, Membership list) {
+        History revised = inherited;
+        for (NodeStorage peer : peers) {
+            revised = revised.joinedBy(peer);
+        }
+        List<NodeId> met = new ArrayList<>(revised.voters());
+        met.removeAll(revised.unmetVoters());
+        boolean isCorrected = met.equals(list.voters()) && !revised.unmetVoters().isEmpty();
+        save(record.with(isCorrected ? revised.withFounders(list.members()) : revised));
     }
 }

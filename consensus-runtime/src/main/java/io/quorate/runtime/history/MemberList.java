@@ -21,17 +21,37 @@ final class MemberList {
     /** Whether the storage had a history at the start, which the list can contradict. */
     private final boolean wasFounded;
 
-    MemberList(
-            NodeId self, List<Member> members, GroupSettings settings, Optional<History> stored) {
+    MemberList(NodeId self, List<Member> members, GroupSettings settings, HistoryRecord stored) {
         this.settings = settings;
         this.self = self;
         this.listed = Membership.initial(members);
-        Optional<History> group = stored.filter(history -> history.origin() != Origin.SHARED);
+        Optional<History> group =
+                stored.history().filter(history -> history.origin() != Origin.SHARED);
         this.wasFounded = group.isPresent();
         this.initial =
                 group.filter(history -> !history.voters().equals(listed.voters()))
+                        .filter(history -> !isForListedVoters(history, stored))
                         .map(history -> withListedAddresses(history.founders()))
                         .orElse(listed);
+    }
+
+    /**
+     * Whether the settings were edited to suit a later membership. Their quorums may then not fit
+     * the founders.
+     */
+    private boolean isForListedVoters(History history, HistoryRecord stored) {
+        return settings.contradict(history.settings()) && stored.lists().contains(listed.voters());
+    }
+
+    /**
+     * An inherited history with the initial members that the engine has stored, if it has kept
+     * those in place of the ones that it was given.
+     */
+    History corrected(History history, Membership current) {
+        boolean hasOwn = current.version() == 0 && !current.voters().equals(initial.voters());
+        return history.origin() == Origin.INHERITED && hasOwn
+                ? history.withFounders(current.members())
+                : history;
     }
 
     /** The founders at their present addresses, and this node as a learner if it is not one. */
@@ -127,6 +147,17 @@ final class MemberList {
                             self,
                             text.formatted(self, settings, history.settings())));
         }
+        if (wasFounded
+                && history.origin() == Origin.INHERITED
+                && current.version() == 0
+                && !history.unmetVoters().isEmpty()
+                && listed.voters().equals(history.voters())) {
+            String text =
+                    "node %s has never met the voters %s, and cannot tell whether its group began with them";
+            return Optional.of(
+                    new Problem(
+                            Kind.MEMBER_LIST, self, text.formatted(self, history.unmetVoters())));
+        }
         if (!hasOtherVoters(history, current) && (!wasFounded || fits(record, current))) {
             return Optional.empty();
         }
@@ -149,8 +180,7 @@ final class MemberList {
         known.add(current.voters());
         known.add(ids(current));
         // The founders of an inherited history are only the list at its upgrade.
-        if (history.origin() == Origin.FOUNDED
-                || history.voters().stream().noneMatch(v -> history.incarnationsOf(v).isEmpty())) {
+        if (history.origin() == Origin.FOUNDED || history.unmetVoters().isEmpty()) {
             known.add(history.voters());
         }
         return known.contains(listed.voters()) || known.contains(ids(listed));

@@ -62,6 +62,9 @@ final class GateRig implements AutoCloseable {
     /** The settings of the nodes that start from now on. */
     GroupSettings settings = new GroupSettings("quorum = majority");
 
+    /** The logs of the generations that the nodes have. */
+    List<Integer> logs = List.of(0);
+
     boolean hasManyGroups;
     long hellos;
 
@@ -172,7 +175,7 @@ final class GateRig implements AutoCloseable {
             this.store =
                     hasManyGroups
                             ? HistoryStore.ofNode(idOf(name), storage)
-                            : HistoryStore.ofGroup(idOf(name), storage, List.of(0), true);
+                            : HistoryStore.ofGroup(idOf(name), storage, logs, true);
             HistoryGate.Setup setup =
                     new HistoryGate.Setup(CLUSTER, members, settings, rule, logged::add);
             this.gate = HistoryGate.open(setup, store, this, lanes);

@@ -242,6 +242,29 @@ class HistoryGateTest {
     }
 
     @Test
+    void theFirstEnginesQuorumsDoNotCountAfterAChangeOfEngine() {
+        rig.start(ALL, "a1", "a2", "a3");
+        rig.stop("a1");
+        rig.logs = List.of(1 << 16);
+        rig.settings = new GroupSettings("quorum = simple:2,2");
+        rig.start(ALL, "a1");
+
+        assertThat(rig.passes("a1", "a2")).isTrue();
+    }
+
+    @Test
+    void quorumsForTheGrownGroupAreNotAppliedToItsFounders() {
+        List<Member> grown = voters("a", 1, 2, 3, 4);
+        rig.start(ALL, "a1", "a2", "a3");
+        rig.node("a1").changeMembers(7, grown);
+        rig.pass(SETTLE);
+        rig.stop("a1");
+        rig.settings = new GroupSettings("quorum = grid:2x2");
+
+        assertThat(rig.start("a1", ALL, grown).gate.initialMembers().members()).isEqualTo(grown);
+    }
+
+    @Test
     void aReplacementJoinsOnlyTheHistoryWhoseStateItHas() {
         rig.start(ALL, "a1", "a2", "a3", "b1", "b2", "b3");
         Optional<String> own = rig.node("a1").id();

@@ -9,6 +9,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Envelope;
 import io.quorate.api.HistoryStatus.Kind;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.Storage;
 import io.quorate.runtime.history.GateRig.Node;
 import io.quorate.runtime.support.Fields;
@@ -63,7 +64,7 @@ class OlderBuildsTest {
                             }
                         });
         try (Storage storage = rig.open(name)) {
-            storage.putNote(0, note);
+            storage.putNote(rig.hasManyGroups ? ReservedGroups.HOSTED_BOOTS : 0, note);
         }
     }
 
@@ -114,8 +115,9 @@ class OlderBuildsTest {
         assertThat(passes(node, FROM_TWO, stranger)).isFalse();
         assertThat(passes(node, introduction(stranger, 3, 40), stranger)).isFalse();
         assertThat(node.problems()).containsExactly(Kind.DATA_LOST);
-        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isTrue();
+        rig.pass(Duration.ofSeconds(7));
         assertThat(node.problems()).isEmpty();
+        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isTrue();
     }
 
     @Test
@@ -184,6 +186,52 @@ class OlderBuildsTest {
 
         rig.pass(Duration.ofSeconds(3));
         assertThat(passes(node, FROM_TWO, incarnation("a2"))).isTrue();
+    }
+
+    @Test
+    void theMembersThatTheEngineHasStoredWinOverAListThatGrewWithTheUpgrade() {
+        hasMet("a1", "a2", "a3");
+        hasMet("a2", "a1", "a3");
+        for (String name : List.of("a1", "a2")) {
+            rig.start(name, MAJORITY, voters("a", 1, 2, 3, 4, 5))
+                    .changeMembers(0, voters("a", 1, 2, 3));
+        }
+        rig.pass(Duration.ofSeconds(6));
+
+        assertThat(rig.passes("a1", "a2")).isTrue();
+        assertThat(rig.node("a1").gate.status().problems())
+                .singleElement()
+                .satisfies(
+                        problem ->
+                                assertThat(problem.description())
+                                        .endsWith("its group has [1, 2, 3]"));
+    }
+
+    @Test
+    void votersThatWereNeverMetAreReportedAndMayBeTakenBack() {
+        hasMet("a1", "a2", "a3");
+        Node node = rig.start("a1", MAJORITY, voters("a", 1, 2, 3, 4, 5));
+        assertThat(node.logged)
+                .singleElement()
+                .satisfies(
+                        problem ->
+                                assertThat(problem.description())
+                                        .contains("never met the voters [4, 5]"));
+
+        rig.stop("a1");
+        node = rig.start("a1", MAJORITY, voters("a", 1, 2, 3));
+        assertThat(node.gate.initialMembers().members()).isEqualTo(voters("a", 1, 2, 3));
+        assertThat(node.logged).isEmpty();
+    }
+
+    @Test
+    void nodesWithManyGroupsDoNotSplitOverANodeThatIsGone() {
+        rig.hasManyGroups = true;
+        hasMet("a1", "a2", "a4");
+        hasMet("a2", "a1", "b4");
+        rig.start(MAJORITY, "a1", "a2");
+
+        assertThat(rig.passes("a1", "a2")).isTrue();
     }
 
     @Test
