@@ -27,7 +27,7 @@ CONSTANTS       \* the rules
     HeedWarnings,           \* once it has heard of one, a majority is too few
     HeedAccusers,           \* it joins none in which any node knows it by another storage
     KeepFounders,           \* the stored founders replace the configured list
-    RefuseMisled,           \* only a peer whose log has added a misled node admits it
+    RefuseMisled,           \* a misled node talks only to peers whose logs have added it
     BelieveRecordedBoot     \* a verdict counts only from the recorded boot of a peer
 
 VARIABLES
@@ -114,7 +114,9 @@ Voters(m) == IF disk[m].members = {} THEN initial[m] ELSE HistoryOf(m).voters
 Members(m) == IF disk[m].members = {} THEN initial[m] ELSE disk[m].members
 
 \* Code: MemberList.isMisled
-IsMisled(m) == RefuseMisled /\ Id(m) \in Voters(m) /\ Voters(m) # HistoryOf(m).voters
+IsMisled(m) ==
+    /\ RefuseMisled /\ Voters(m) # HistoryOf(m).voters
+    /\ HistoryOf(m).inherited => Id(m) \in Voters(m)
 
 \* Code: HistoryHandshake.listsPeer
 ListsPeer(m, p) == Id(p) \in Members(m) /\ ~IsMisled(m)
@@ -125,9 +127,12 @@ HavePasses(m, p) == {m, p} \in passes
 
 \* Whether the engine of m gets the messages of p.
 \* Code: Contact.judge BootHandshake.isRecordedBoot
-Admits(m, p) == Storage(p) \in disk[m].peers /\ (IsMisled(p) => Id(p) \in disk[m].members)
+Admits(m, p) ==
+    /\ HavePasses(m, p) /\ Storage(p) \in disk[m].peers
+    /\ IsMisled(p) => Id(p) \in disk[m].members
+    /\ IsMisled(m) => Id(m) \in disk[p].members
 
-Talk(m, p) == HavePasses(m, p) /\ Admits(m, p) /\ Admits(p, m)
+Talk(m, p) == Admits(m, p) /\ Admits(p, m)
 
 PassesWithout(m) == {pair \in passes : m \notin pair}
 
@@ -227,10 +232,10 @@ Decide(m) ==
     /\ decided' = decided + 1
     /\ UNCHANGED <<list, initial, passes, swapped, acts>>
 
-\* Node m sends its log to p.
+\* Node m sends its log to p, whether or not it hears the answer.
 \* Code: HistoryGate.admits CoreLoop.accepts
 Replicate(m, p) ==
-    /\ Talk(m, p) /\ Id(p) \in Members(m)
+    /\ Admits(p, m) /\ Id(p) \in Members(m)
     /\ disk' = [disk EXCEPT ![p].writes = @ \cup disk[m].writes,
                             ![p].members = @ \cup disk[m].members]
     /\ UNCHANGED <<list, initial, passes, decided, swapped, acts>>
