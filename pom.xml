@@ -72,7 +72,7 @@
   </modules>
 
   <properties>
-    <revision>0.3.0</revision>
+    <revision>0.4.0</revision>
     <!-- Where the sources are published. A release names it: -Dhome=https://... -->
     <home>https://quorate.invalid</home>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
