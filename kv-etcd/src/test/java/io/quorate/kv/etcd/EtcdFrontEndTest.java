@@ -101,7 +101,8 @@ class EtcdFrontEndTest {
     }
 
     @Test
-    @SuppressWarnings("try") // The socket is only there to be closed.
+    // The socket is only there to be closed.
+    @SuppressWarnings("try")
     void storeLearnsThatAJsonClientHasClosedItsConnection() throws Exception {
         try (KvFrontEnd frontEnd = frontEnd(new OpenNode())) {
             try (Socket client = send(frontEnd, "POST /v3/kv/put HTTP/1.1\r\n\r\n")) {
