@@ -331,6 +331,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
 
     private void end() {
         ended = true;
+        pipeline.onClose();
         input.release();
         pipeline.clear();
         backlog.clear();
@@ -342,6 +343,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
             inputEnded = true;
+            pipeline.onClose();
             advance();
         } else if (event == Event.DRAIN) {
             client.quit();

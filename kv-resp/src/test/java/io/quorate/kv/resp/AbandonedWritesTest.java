@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.ServingState;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,8 +49,80 @@ class AbandonedWritesTest {
         assertThat(leaving.replies()).isEqualTo(":1 :2");
     }
 
+    @Test
+    void pipelineThatIsClosedAtOnceOutlastsAnElection() {
+        refuse(ServingState.ELECTING);
+        leaving.send("incr a", "incr a");
+        closeOutput();
+        frontEnd.passSeconds(2);
+
+        recover();
+
+        assertThat(leaving.replies()).isEqualTo(":1 :2");
+    }
+
+    @Test
+    void pipelineThatIsClosedAtOnceIsDroppedAfterALongerOutage() {
+        refuse(ServingState.ELECTING);
+        leaving.send("incr a");
+        closeOutput();
+        frontEnd.passSeconds(4);
+
+        recover();
+
+        assertThat(leaving.replies()).contains("dropped");
+        assertThat(staying.ask("exists a")).isEqualTo(":0");
+    }
+
+    @Test
+    void overloadIsNoOutage() {
+        node.otherwise = run -> FakeNode.failed(KvErrorCode.OVERLOADED);
+        leaving.send("incr a");
+        frontEnd.passSeconds(4);
+        closeOutput();
+
+        recover();
+
+        assertThat(leaving.replies()).isEqualTo(":1");
+    }
+
+    @Test
+    void outageThatAPipelineHasOutlastedIsForgottenAlthoughItWasNeverEmpty() {
+        refuse(ServingState.NO_LEADER);
+        leaving.send("incr a");
+        frontEnd.passSeconds(4);
+        leaving.send("incr a");
+        CompletableFuture<Void> slowDisk = new CompletableFuture<>();
+        node.faults.add(Supplier::get);
+        node.faults.add(run -> slowDisk.thenCompose(done -> run.get()));
+        node.state = ServingState.SERVING;
+        node.otherwise = Supplier::get;
+        frontEnd.passMillis(400);
+        leaving.send("incr a");
+        assertThat(leaving.replies()).isEqualTo(":1");
+
+        closeOutput();
+        slowDisk.complete(null);
+        frontEnd.passSeconds(1);
+
+        assertThat(leaving.replies()).isEqualTo(":2 :3");
+    }
+
+    @Test
+    void writeBehindAReadThatItsClientGaveUpIsDropped() {
+        refuse(ServingState.ELECTING);
+        leaving.send("get a");
+        frontEnd.passSeconds(1);
+        leaving.send("incr a");
+        closeOutput();
+
+        recover();
+
+        assertThat(staying.ask("exists a")).isEqualTo(":0");
+    }
+
     @ParameterizedTest
-    @CsvSource({"ELECTING,100", "SERVING,2000"})
+    @CsvSource({"ELECTING,300", "SERVING,2000"})
     void writeOfAClientThatLeftDuringAnOutageIsDroppedFromItsBatch(ServingState state, int millis) {
         refuse(state);
         leaving.send("incr dropped");
@@ -67,7 +140,7 @@ class AbandonedWritesTest {
     void noWriteRunsAfterADroppedOneAndAClientThatStillReadsIsTold() {
         refuse(ServingState.NO_LEADER);
         leaving.send("incr first");
-        frontEnd.passMillis(100);
+        frontEnd.passMillis(300);
         leaving.send("select 0", "incr second");
         closeOutput();
 
@@ -84,7 +157,7 @@ class AbandonedWritesTest {
                 run -> run.get().thenCompose(lost -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
         leaving.send("incr sent");
         staying.send("incrby kept 5");
-        frontEnd.passMillis(100);
+        frontEnd.passMillis(300);
 
         leaving.channel.close();
         recover();

@@ -16,7 +16,8 @@ public final class Batchers {
 
     private static final int BATCH_BYTES_MAX = 512 << 10;
 
-    private final Outages outages;
+    private final CallLoop loop;
+    private final FailedCalls failedCalls;
     private final Batcher writes;
     private final Batcher reads;
     private final Batcher searches;
@@ -37,10 +38,10 @@ public final class Batchers {
             KvNode node,
             EventExecutor executor,
             BiFunction<KvService, CallLoop, ProgramCalls> kind) {
-        CallLoop loop = CallLoop.of(executor, () -> executor.ticker().nanoTime());
+        this.loop = CallLoop.of(executor, () -> executor.ticker().nanoTime());
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
-        this.outages = new Outages(node);
-        ProgramCalls calls = kind.apply(outages, loop);
+        this.failedCalls = new FailedCalls(node.service());
+        ProgramCalls calls = kind.apply(failedCalls, loop);
         this.writes = new Batcher(loop, Access.WRITE, bytesMax, calls::write);
         this.reads = new Batcher(loop, Access.READ, bytesMax, batch -> calls.query(batch.call()));
         this.searches =
@@ -51,9 +52,8 @@ public final class Batchers {
         return writes.isBusy();
     }
 
-    /** See {@link Outages#count}. */
-    long outages() {
-        return outages.count();
+    Patience newPatience() {
+        return new Patience(failedCalls::count, loop::nanoTime);
     }
 
     void enter(Pipeline pipeline, Access access) {

@@ -30,28 +30,20 @@ public final class Pipeline {
          * for that.
          */
         void abandon();
-
-        /** Whether the client has closed the connection, or its own half of it. */
-        default boolean isGone() {
-            return false;
-        }
     }
 
     private final Batchers batchers;
     private final Owner owner;
+    private final Patience patience;
     private final Deque<Job> jobs = new ArrayDeque<>();
     private long bytes;
     private boolean scheduled;
-    private boolean isAbandoned;
     private boolean heavy;
 
-    /** The count of outages when the pipeline began its present run of jobs. */
-    private long outagesBefore;
-
     public Pipeline(Batchers batchers, Owner owner) {
-        this.outagesBefore = batchers.outages();
         this.batchers = batchers;
         this.owner = owner;
+        this.patience = batchers.newPatience();
     }
 
     public boolean isEmpty() {
@@ -78,9 +70,6 @@ public final class Pipeline {
     }
 
     public void add(Job job) {
-        if (jobs.isEmpty() && !owner.isGone()) {
-            outagesBefore = batchers.outages();
-        }
         heavy &= !jobs.isEmpty();
         jobs.add(job);
         bytes += job.bytes();
@@ -90,6 +79,7 @@ public final class Pipeline {
     public @Nullable Bytes nextReply() {
         Bytes reply = jobs.isEmpty() ? null : jobs.getFirst().reply();
         if (reply != null) {
+            patience.endWait();
             bytes -= jobs.removeFirst().bytes();
         }
         return reply;
@@ -105,6 +95,9 @@ public final class Pipeline {
      * Queues this pipeline for the next batch. Call it after {@link #nextReply} has returned null.
      */
     public void schedule() {
+        if (!jobs.isEmpty() && !isBlocked()) {
+            patience.beginWait();
+        }
         if (isDeferred()) {
             jobs.getFirst().takeTurn();
         } else if (!scheduled && !jobs.isEmpty()) {
@@ -149,18 +142,19 @@ public final class Pipeline {
         heavy = true;
     }
 
-    /**
-     * Whether the client counts as having given up its writes. A closed connection alone does not
-     * show that, since clients send commands and close at once. So the jobs must also have waited
-     * during an outage. Once true, it stays so, and no write runs after one that was dropped.
-     */
+    /** Records that the client has closed the connection, or its own half of it. */
+    public void onClose() {
+        patience.onClose();
+    }
+
+    /** Whether the client counts as having given up its writes. */
     boolean isAbandoned() {
-        isAbandoned |= batchers.outages() != outagesBefore && owner.isGone();
-        return isAbandoned;
+        return patience.hasGivenUp();
     }
 
     void resume() {
         scheduled = false;
+        patience.endWait();
         owner.advance();
     }
 
