@@ -66,14 +66,13 @@ final class Contender<R> {
     }
 
     private void join(long lease, BooleanSupplier hasGivenUp) {
-        CompletableFuture<TxnResponse> joined =
-                store.txn(joining(queue.keyOf(lease), lease), hasGivenUp);
+        ByteString key = queue.keyOf(lease);
+        CompletableFuture<TxnResponse> joined = store.txn(joining(key, lease), hasGivenUp);
         steps.result()
                 .whenComplete(
                         (won, failure) -> {
                             if (failure != null) {
-                                joined.thenAccept(
-                                        response -> leave(keyIn(response, 1).orElseThrow()));
+                                ownKey(joined, key).thenAccept(own -> own.ifPresent(this::leave));
                             }
                         });
         steps.after(
@@ -87,6 +86,29 @@ final class Contender<R> {
                         check(own);
                     }
                 });
+    }
+
+    /** The key that the joining has left in the queue, also if its reply was lost. */
+    private CompletableFuture<Optional<KeyValue>> ownKey(
+            CompletableFuture<TxnResponse> joined, ByteString key) {
+        return joined.thenApply(response -> keyIn(response, 1))
+                .exceptionallyCompose(
+                        failure ->
+                                EtcdException.of(failure).isOutcomeUnknown()
+                                        ? store.txn(readAfterWrites(key))
+                                                .thenApply(response -> keyIn(response, 0))
+                                        : CompletableFuture.completedFuture(Optional.empty()));
+    }
+
+    /**
+     * Builds a read that counts as a write, because of a branch that never runs. An earlier write
+     * of this node cannot take effect after it, as it could after a plain read.
+     */
+    private static TxnRequest readAfterWrites(ByteString key) {
+        return TxnRequest.newBuilder()
+                .addSuccess(read(key))
+                .addFailure(RequestOp.newBuilder().setRequestTxn(KeyQueue.deletion(key, 0)))
+                .build();
     }
 
     /**

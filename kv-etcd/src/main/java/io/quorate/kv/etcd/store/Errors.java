@@ -64,7 +64,7 @@ final class Errors {
 
     static EtcdException of(ErrorDetail why) {
         if (why.getOutcomeUnknown()) {
-            return timedOut();
+            return timedOut().withUnknownOutcome();
         }
         if (why.getCode().startsWith(KvErrorCode.INVALID)) {
             return invalid(

@@ -40,11 +40,26 @@ public final class EtcdException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final Code code;
+    private final boolean isOutcomeUnknown;
 
     /** Creates an error with exactly this text. */
     public EtcdException(Code code, String text) {
+        this(code, text, false);
+    }
+
+    private EtcdException(Code code, String text, boolean isOutcomeUnknown) {
         super(text, null, false, false);
         this.code = code;
+        this.isOutcomeUnknown = isOutcomeUnknown;
+    }
+
+    EtcdException withUnknownOutcome() {
+        return new EtcdException(code, getMessage(), true);
+    }
+
+    /** Whether the request is a write whose reply was lost, so that it may have taken effect. */
+    public boolean isOutcomeUnknown() {
+        return isOutcomeUnknown;
     }
 
     /** Creates an error whose text has the prefix {@code etcdserver: }. */

@@ -6,9 +6,11 @@ import static io.quorate.kv.etcd.store.VirtualNode.putOf;
 import static io.quorate.kv.etcd.store.VirtualNode.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.lock.Locks;
 import io.quorate.kv.etcd.v3.CompactionRequest;
+import io.quorate.kv.etcd.v3.KeyValue;
 import io.quorate.kv.etcd.v3.LeaseGrantRequest;
 import io.quorate.kv.etcd.v3.LeaseKeepAliveRequest;
 import io.quorate.kv.etcd.v3.LeaseRevokeRequest;
@@ -75,6 +77,29 @@ class AbandonedWritesTest {
 
         assertThat(writes).allMatch(CompletableFuture::isCompletedExceptionally);
         assertThat(node.writeCalls).isZero();
+    }
+
+    @Test
+    void contenderLeavesTheQueueIfItsJoiningHasAnUnknownOutcome() {
+        Locks locks = new Locks(node.store);
+        LockRequest.Builder lock = LockRequest.newBuilder().setName(text("lock"));
+        ByteString held =
+                node.await(locks.lock(lock.setLease(node.grant(60)).build(), () -> false)).getKey();
+        lock.setLease(node.grant(60));
+        node.afterCall =
+                () -> {
+                    node.afterCall = () -> {};
+                    hasGivenUp.set(true);
+                    throw KvFailure.answer(KvErrorCode.OUTCOME_UNKNOWN, "the reply is lost", true);
+                };
+
+        var abandoned = locks.lock(lock.build(), hasGivenUp::get);
+        node.pass(Duration.ofSeconds(1));
+
+        assertThat(abandoned).isCompletedExceptionally();
+        assertThat(node.range(prefix("lock/")).getKvsList())
+                .extracting(KeyValue::getKey)
+                .containsExactly(held);
     }
 
     @Test

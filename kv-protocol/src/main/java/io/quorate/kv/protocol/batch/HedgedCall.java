@@ -27,6 +27,13 @@ final class HedgedCall<A> {
     /** The code of the failure of a call that no client waits for. No client gets it. */
     private static final String ABANDONED = "ABANDONED";
 
+    /**
+     * How long an abandoned write waits for its attempts in flight, whose reply tells its caller
+     * what to undo. Other writes wait behind it, so this is little more than it takes to replace a
+     * leader that hangs.
+     */
+    private static final Duration ABANDONED_TIMEOUT = Duration.ofSeconds(2);
+
     private static final long HEDGE_DELAY_MILLIS = 500;
     private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(20));
 
@@ -134,16 +141,24 @@ final class HedgedCall<A> {
             return;
         }
         if (!call.prepare(isOutcomeUnknown())) {
-            fail(
-                    ErrorDetail.newBuilder()
-                            .setCode(ABANDONED)
-                            .setMessage("its clients have given up")
-                            .setOutcomeUnknown(isOutcomeUnknown()));
+            onAbandoned();
             return;
         }
         unanswered++;
         attemptAfter(hedgeDelayMillis * unanswered);
         call.send().whenCompleteAsync(this::onResponse, loop);
+    }
+
+    private void onAbandoned() {
+        if (unanswered > 0 && elapsedNanos() < ABANDONED_TIMEOUT.toNanos()) {
+            attemptAfter(HEDGE_DELAY_MILLIS);
+        } else {
+            fail(
+                    ErrorDetail.newBuilder()
+                            .setCode(ABANDONED)
+                            .setMessage("its clients have given up")
+                            .setOutcomeUnknown(isOutcomeUnknown()));
+        }
     }
 
     private void attemptAfter(long millis) {

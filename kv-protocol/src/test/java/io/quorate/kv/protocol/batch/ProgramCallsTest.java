@@ -113,6 +113,29 @@ class ProgramCallsTest {
                 .isCompletedWithValue(true);
     }
 
+    @Test
+    void writeThatNobodyAwaitsStillGetsTheReplyToItsAttempt() {
+        CompletionStage<ByteString> write = sendInSession();
+        batch.abandoned.addAll(List.of("a", "b"));
+
+        service.timer.run();
+        service.answer(1, 8);
+
+        assertThat(service.requests).hasSize(2);
+        assertThat(write).isCompleted();
+    }
+
+    @Test
+    void writeThatNobodyAwaitsDoesNotHoldUpOthersAtAHangingLeader() {
+        CompletionStage<ByteString> write = sendInSession();
+        batch.abandoned.addAll(List.of("a", "b"));
+
+        service.nanos = TimeUnit.SECONDS.toNanos(2);
+        service.timer.run();
+
+        assertThat(write).isCompletedExceptionally();
+    }
+
     /** Two requests, whose names stand in place of the program's. */
     private static final class Batch implements BatchedWrite {
         final List<String> requests = new ArrayList<>(List.of("a", "b"));
@@ -146,6 +169,8 @@ class ProgramCallsTest {
     private static final class HeldService implements KvService, CallLoop {
         private final List<WriteRequest> requests = new ArrayList<>();
         private final List<CompletableFuture<Message>> replies = new ArrayList<>();
+
+        private long nanos;
 
         /** The task that was scheduled last. */
         private Runnable timer = () -> {};
@@ -194,7 +219,7 @@ class ProgramCallsTest {
 
         @Override
         public long nanoTime() {
-            return 0;
+            return nanos;
         }
     }
 }
