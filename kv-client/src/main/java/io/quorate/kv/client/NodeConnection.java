@@ -31,6 +31,9 @@ final class NodeConnection {
     private int unanswered;
     private long answeredNanos;
 
+    /** The silence until the last cancellation, which the next call continues. */
+    private long carriedNanos;
+
     /**
      * @param connect creates the connection for calls that may be forwarded
      */
@@ -53,7 +56,7 @@ final class NodeConnection {
 
     synchronized void onRequest() {
         if (unanswered == 0) {
-            answeredNanos = System.nanoTime();
+            answeredNanos = System.nanoTime() - carriedNanos;
         }
         unanswered++;
     }
@@ -62,7 +65,14 @@ final class NodeConnection {
     synchronized void onResponse() {
         unanswered--;
         answeredNanos = System.nanoTime();
+        carriedNanos = 0;
         reach.answered();
+    }
+
+    /** Records that a call was cancelled before its response. */
+    synchronized void onCancelled() {
+        unanswered--;
+        carriedNanos = System.nanoTime() - answeredNanos;
     }
 
     /**
@@ -72,6 +82,7 @@ final class NodeConnection {
      */
     synchronized void onNoResponse(boolean sent) {
         unanswered--;
+        carriedNanos = 0;
         reach.unanswered(sent);
     }
 

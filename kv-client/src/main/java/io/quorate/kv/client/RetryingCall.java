@@ -115,6 +115,8 @@ final class RetryingCall<Q extends Message, A extends Message> {
                     if (failure == null) {
                         node.onResponse();
                         result.complete(reply);
+                    } else if (sent.isCancelled() && result.isDone()) {
+                        onCancelled(route, node);
                     } else {
                         recordHealth(route, node, KvFailure.of(failure));
                         onFailure(
@@ -146,6 +148,14 @@ final class RetryingCall<Q extends Message, A extends Message> {
             nanos = Math.min(nanos, kind.attemptTimeoutNanos(calls.timeoutNanos()));
         }
         return Math.max(1, nanos);
+    }
+
+    /** A caller who gives up says nothing about the node; only the node's lasting silence does. */
+    private void onCancelled(Route route, NodeConnection node) {
+        if (node.isSilentFor(Routes.SILENCE_NANOS_MAX)) {
+            routes.avoid(route.endpoint());
+        }
+        node.onCancelled();
     }
 
     /** Records whether the node responded, for the routing of later calls. */

@@ -9,6 +9,7 @@ import io.quorate.kv.v1.RangeRequest;
 import io.quorate.kv.v1.ReadVersionReply;
 import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
+import io.quorate.kv.v1.WriteReply;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node that answers every watch and scan as a test says, without a network. */
@@ -55,6 +57,9 @@ final class ScriptedNode implements AutoCloseable {
 
     /** How many requests for a version it answers before its connection breaks a rule. */
     volatile int versionsMax = Integer.MAX_VALUE;
+
+    /** Answers writes; if null, they count as requests for a version. */
+    volatile @Nullable Supplier<CompletableFuture<WriteReply>> writes;
 
     final ScriptedMembers members = new ScriptedMembers();
 

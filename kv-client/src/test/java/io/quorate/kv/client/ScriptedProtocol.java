@@ -57,7 +57,7 @@ public final class ScriptedProtocol implements KvProtocol {
 
     private record Connection(ScriptedNode node, boolean mayBeForwarded) implements KvConnection {
 
-        // Only members, versions and signs of life are asked for.
+        // Only members, writes, versions and signs of life are asked for.
         @SuppressWarnings("unchecked")
         @Override
         public <Q extends Message, A extends Message> CompletableFuture<A> call(
@@ -67,6 +67,9 @@ public final class ScriptedProtocol implements KvProtocol {
             }
             if (method == KvMethod.CHANGE_MEMBERS) {
                 return (CompletableFuture<A>) node.members.change((ChangeMembersRequest) request);
+            }
+            if (method == KvMethod.WRITE && node.writes != null) {
+                return (CompletableFuture<A>) node.writes.get();
             }
             return method == KvMethod.PING
                     ? CompletableFuture.completedFuture(method.reply())
