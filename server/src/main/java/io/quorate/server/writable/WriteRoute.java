@@ -30,6 +30,7 @@ public final class WriteRoute {
     private final DryRuns dryRuns;
     private final PeerConnections connections;
     private final NodeCredentials credentials;
+    private final Denials denials = new Denials(System::nanoTime);
 
     /** An address of a leader at which the last dry run reached another node; empty if none. */
     private volatile String misleading = "";
@@ -54,8 +55,9 @@ public final class WriteRoute {
      * What stops a write now; empty if nothing does. The stage never fails.
      *
      * @param program the program that the write calls; empty for a plain write
+     * @param forwards whether a follower forwards such a write
      */
-    CompletionStage<Optional<Finding>> obstacle(String program) {
+    CompletionStage<Optional<Finding>> obstacle(String program, boolean forwards) {
         WriteRequest request =
                 WriteRequest.newBuilder()
                         .setDryRun(DryRun.newBuilder().setProgram(program))
@@ -69,7 +71,7 @@ public final class WriteRoute {
                             return why.getLeader() == 0
                                     ? CompletableFuture.completedFuture(refusal(why))
                                     : new Leader(why.getLeader(), why.getLeaderClientAddress())
-                                            .ask(request);
+                                            .ask(request, forwards);
                         });
     }
 
@@ -111,7 +113,11 @@ public final class WriteRoute {
             this.address = address;
         }
 
-        CompletionStage<Optional<Finding>> ask(WriteRequest request) {
+        CompletionStage<Optional<Finding>> ask(WriteRequest request, boolean forwards) {
+            Optional<Finding> denial = denials.standing(node, forwards);
+            if (denial.isPresent()) {
+                return CompletableFuture.completedFuture(denial);
+            }
             if (address.isEmpty()) {
                 return CompletableFuture.completedFuture(
                         suspected(wrongAddress("it has no client address")));
@@ -136,6 +142,7 @@ public final class WriteRoute {
         }
 
         private Optional<Finding> onReply(WriteReply reply) {
+            denials.onAdmitted();
             Optional<String> stranger = dryRuns.stranger(reply, node);
             misleading = stranger.isPresent() ? address : "";
             return stranger.flatMap(name -> certain(wrongAddress(name + " answers there")));
@@ -152,17 +159,24 @@ public final class WriteRoute {
             return switch (why.getCode()) {
                 case KvErrorCode.NOT_LEADER ->
                         suspected(wrongAddress("the node that answers there does not lead"));
-                case KvErrorCode.UNAUTHENTICATED, KvErrorCode.PERMISSION_DENIED ->
-                        certain(
-                                cannotForward(
-                                        why.getMessage(),
-                                        "give this node's certificate or token (server.node_token_file) the role node in the users file of every node; running nodes reload the files"));
+                case KvErrorCode.UNAUTHENTICATED, KvErrorCode.PERMISSION_DENIED -> onDenied(why);
                 case KvErrorCode.INVALID_OPERATION -> {
+                    denials.onAdmitted();
                     misleading = "";
                     yield refusal(why);
                 }
                 default -> refusal(why);
             };
+        }
+
+        private Optional<Finding> onDenied(ErrorDetail why) {
+            Optional<Finding> denial =
+                    certain(
+                            cannotForward(
+                                    why.getMessage(),
+                                    "give this node's certificate or token (server.node_token_file) the role node in the users file of every node; running nodes reload the files"));
+            denials.onDenied(node, denial.orElseThrow());
+            return denial;
         }
 
         private WriteObstacle unreachable(String reason) {
