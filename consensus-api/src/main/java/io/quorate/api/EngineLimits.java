@@ -63,15 +63,9 @@ public record EngineLimits(
     public void checkCommandFits(int overheadBytesMax, String what, int bytes) {
         if ((long) commandBytesMax + overheadBytesMax > bytes) {
             throw new ConsensusError.Invalid(
-                            "a command of "
-                                    + commandBytesMax
-                                    + " bytes, and "
-                                    + overheadBytesMax
-                                    + " around it, do not fit "
-                                    + what
-                                    + " of "
-                                    + bytes
-                                    + " bytes; lower the one or raise the other")
+                            "commandBytesMax is %d, but %s of %d bytes holds a command of at most %d bytes; lower it, or raise that size"
+                                    .formatted(
+                                            commandBytesMax, what, bytes, bytes - overheadBytesMax))
                     .asException();
         }
     }

@@ -104,15 +104,9 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     }
 
     private void checkFits(String what, int bytes) {
-        int commandBytes = context.limits().commandBytesMax();
-        int fitting = bytes - spec.commandOverheadBytesMax();
-        replicableBytesMax = Math.min(replicableBytesMax, fitting);
-        if (commandBytes > fitting) {
-            throw new ConsensusError.Invalid(
-                            "commandBytesMax is %d, but %s holds a command of at most %d bytes; lower it"
-                                    .formatted(commandBytes, what, fitting))
-                    .asException();
-        }
+        int overhead = spec.commandOverheadBytesMax();
+        context.limits().checkCommandFits(overhead, what, bytes);
+        replicableBytesMax = Math.min(replicableBytesMax, bytes - overhead);
     }
 
     @Override

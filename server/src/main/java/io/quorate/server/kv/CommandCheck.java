@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Checks the limits of a command before it is proposed. */
-final class CommandCheck {
+public final class CommandCheck {
 
     /** At least what an engine adds to a command in a message. */
-    private static final int MESSAGE_OVERHEAD_BYTES = 1 << 10;
+    public static final int MESSAGE_OVERHEAD_BYTES = 1 << 10;
 
     private final KvLimits limits;
     private final IntFunction<Optional<NodeId>> unableToReceive;

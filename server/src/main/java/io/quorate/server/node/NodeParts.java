@@ -18,13 +18,12 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
 import io.quorate.server.config.ProcessLimits;
+import io.quorate.server.kv.CommandCheck;
 import io.quorate.server.repair.NodeRepair;
 import java.util.UUID;
 
 /** Opens the store, the storage and the transport, both for a starting node and for its repair. */
 record NodeParts(NodeConfig config) implements NodeRepair.Parts {
-    /** At least what an engine adds to a command in a message. */
-    private static final int MESSAGE_OVERHEAD_BYTES = 1 << 10;
 
     @Override
     public KvStore openStore() {
@@ -61,7 +60,7 @@ record NodeParts(NodeConfig config) implements NodeRepair.Parts {
     @Override
     public Transport connect(UUID incarnation, String firstEngine) {
         int usual = TransportLimits.DEFAULT.payloadBytesMax();
-        int needed = config.engineLimits().commandBytesMax() + MESSAGE_OVERHEAD_BYTES;
+        int needed = config.engineLimits().commandBytesMax() + CommandCheck.MESSAGE_OVERHEAD_BYTES;
         // Older releases refuse a peer that announces another payload limit, so it is raised only
         // for a transport that carries no more than its limit.
         Transport transport = connect(incarnation, firstEngine, usual);
