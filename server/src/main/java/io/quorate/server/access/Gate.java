@@ -31,6 +31,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class Gate {
 
+    /** The reason for denying a call from a node of another history. */
+    public static final String OTHER_HISTORY =
+            "the node at this address belongs to another history than the calling node; check the addresses";
+
     private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
 
     private final Optional<? extends Supplier<Users>> users;
@@ -90,11 +94,7 @@ public final class Gate {
     private Optional<KvFailure> refusal(KvCaller caller, KvMethod<?, ?> method) {
         Optional<KvFailure> refusal = refusal(caller, method.needs(), method.name());
         if (refusal.isEmpty() && caller.history().filter(isOtherHistory).isPresent()) {
-            refusal =
-                    Optional.of(
-                            failure(
-                                    KvErrorCode.PERMISSION_DENIED,
-                                    "the node at this address belongs to another history than the calling node; check the addresses"));
+            refusal = Optional.of(failure(KvErrorCode.PERMISSION_DENIED, OTHER_HISTORY));
         }
         if (refusal.isEmpty() && KvMethod.administration().contains(method)) {
             refusal = closed(caller.address());

@@ -8,6 +8,7 @@ import io.quorate.kv.v1.DryRun;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.access.Gate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.peer.PeerConnections;
@@ -172,9 +173,11 @@ public final class WriteRoute {
         private Optional<Finding> onDenied(ErrorDetail why) {
             Optional<Finding> denial =
                     certain(
-                            cannotForward(
-                                    why.getMessage(),
-                                    "give this node's certificate or token (server.node_token_file) the role node in the users file of every node; running nodes reload the files"));
+                            why.getMessage().contains(Gate.OTHER_HISTORY)
+                                    ? wrongAddress("a node with another history answers there")
+                                    : cannotForward(
+                                            why.getMessage(),
+                                            "give this node's certificate or token (server.node_token_file) the role node in the users file of every node; running nodes reload the files"));
             denials.onDenied(node, denial.orElseThrow());
             return denial;
         }
