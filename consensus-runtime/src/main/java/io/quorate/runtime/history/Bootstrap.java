@@ -55,6 +55,10 @@ final class Bootstrap {
     private final Membership listed;
     private final GroupSettings settings;
     private final FoundingRule rule;
+
+    /** Whether the node is a voter, and none founds alone: the others must then join that one. */
+    private final boolean isFounder;
+
     private volatile boolean isRequested;
 
     /** Since when enough founders have been up. */
@@ -66,6 +70,9 @@ final class Bootstrap {
         this.listed = listed;
         this.settings = settings;
         this.rule = rule;
+        this.isFounder =
+                listed.voters().contains(self.node())
+                        && settings.soleDecider(listed.voters()).isEmpty();
     }
 
     /** Lets a majority found, whatever the rule. May be called on any thread. */
@@ -82,8 +89,7 @@ final class Bootstrap {
     }
 
     private boolean mayFound() {
-        return !store.isReplacement()
-                && (store.hasManyGroups() || listed.voters().contains(self.node()));
+        return !store.isReplacement() && (store.hasManyGroups() || isFounder);
     }
 
     /**

@@ -243,7 +243,7 @@ public final class HistoryStore {
 
     /**
      * Gives a history to a storage that needs no peer for that: one that has run without an
-     * identity, or that of a sole voter, whose engine decides without any message.
+     * identity, or that of a voter whose engine decides without any message.
      */
     void beginAlone(List<Member> listed, GroupSettings settings) {
         Membership list = Membership.initial(listed);
@@ -253,7 +253,9 @@ public final class HistoryStore {
                     .ifPresent(own -> revise(own, list));
             return;
         }
-        boolean isSoleVoter = !hasManyGroups && list.voters().equals(List.of(self.node()));
+        boolean decidesAlone =
+                !hasManyGroups
+                        && settings.soleDecider(list.voters()).equals(Optional.of(self.node()));
         List<NodeStorage> first = new ArrayList<>(peers);
         // Shared histories can conflict, but must not over a node that is long gone.
         first.removeIf(peer -> hasManyGroups && !list.contains(peer.node()));
@@ -261,7 +263,7 @@ public final class HistoryStore {
         if (first.size() > 1) {
             Origin origin = hasManyGroups ? Origin.SHARED : Origin.INHERITED;
             save(record.with(History.of(origin, listed, 0, first).with(settings)));
-        } else if (isSoleVoter && !isReplacement) {
+        } else if (decidesAlone && !isReplacement) {
             save(record.with(History.of(Origin.FOUNDED, listed, beginning, first).with(settings)));
         } else if (hasVoted) {
             throw new ConsensusError.Invalid(

@@ -282,4 +282,19 @@ class HistoryGateTest {
         rig.pass(SETTLE);
         assertThat(rig.node("a3").id()).isEqualTo(own);
     }
+
+    @Test
+    void aVoterThatOutweighsTheOthersFoundsAloneAndIsRefusedOnceWiped() {
+        rig.settings = new GroupSettings("quorum = weighted:1=3,2=1,3=1");
+        rig.start(MAJORITY, "a2", "a3");
+        assertThat(rig.node("a2").id()).isEmpty();
+        rig.start(MAJORITY, "a1");
+        assertThat(rig.passes("a1", "a2")).isTrue();
+
+        rig.stop("a1");
+        rig.wipe("a1");
+        assertThat(rig.start("a1", MAJORITY, voters("a", 1, 2, 3)).id()).isPresent();
+        rig.pass(SETTLE);
+        assertThat(rig.passes("a1", "a2")).isFalse();
+    }
 }
