@@ -5,20 +5,34 @@ import io.quorate.testkit.sim.Trace.What;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Injects faults into a cluster until it is stopped. */
+/** Injects faults into machines and their network until it is stopped. */
 final class Nemesis {
 
     private static final int EFFECTS_MAX_LOG2 = 6;
 
     private final World world;
-    private final SimCluster cluster;
+    private final List<? extends Computer> machines;
+    private final SimNetwork network;
+    private final DiskLoss diskLoss;
     private final Swarm swarm;
     private final SimRandom changes;
     private boolean stopped;
 
-    Nemesis(World world, SimCluster cluster) {
+    /** The faults that destroy data. Only the world knows which machine may suffer them. */
+    interface DiskLoss {
+        DiskLoss NONE = new DiskLoss() {};
+
+        default void flipBit() {}
+
+        /** Puts an empty disk into a machine if {@code wipes}, and otherwise an old copy. */
+        default void replaceDisk(boolean wipes) {}
+    }
+
+    Nemesis(World world, List<? extends Computer> machines, SimNetwork network, DiskLoss diskLoss) {
         this.world = world;
-        this.cluster = cluster;
+        this.machines = machines;
+        this.network = network;
+        this.diskLoss = diskLoss;
         this.swarm = world.swarm;
         this.changes = world.random.split("changes");
     }
@@ -33,7 +47,11 @@ final class Nemesis {
         every("amnesia", Fault.AMNESIA, 4 * swarm.crashEveryNanos, this::replaceDisk);
         every("pause", Fault.PAUSE, swarm.pauseEveryNanos, this::pause);
         every("troubleDisk", Fault.DISK_ERROR, swarm.diskErrorEveryNanos, this::injectDiskErrors);
-        every("rot", Fault.BIT_ROT, 4 * swarm.crashEveryNanos, this::flipBit);
+        every(
+                "rot",
+                Fault.BIT_ROT,
+                4 * swarm.crashEveryNanos,
+                (node, random) -> diskLoss.flipBit());
     }
 
     /** Injects no more faults. */
@@ -45,7 +63,7 @@ final class Nemesis {
      * May schedule a crash shortly after a change of role or leader, where crashes find the most
      * bugs.
      */
-    void onCoreEvent(SimProcess process, EngineEvent.Kind kind) {
+    void onCoreEvent(ComputerProcess process, EngineEvent.Kind kind) {
         boolean change =
                 kind == EngineEvent.Kind.ROLE_CHANGED || kind == EngineEvent.Kind.LEADER_CHANGED;
         boolean dies = changes.chance(swarm.crashAtChange);
@@ -56,7 +74,7 @@ final class Nemesis {
     }
 
     /** May schedule a crash shortly after a step of an engine change. */
-    void onEngineEvent(SimProcess process, EngineEvent event) {
+    void onEngineEvent(ComputerProcess process, EngineEvent event) {
         boolean isStep = event.kind() == EngineEvent.Kind.PROTOCOL;
         boolean dies = changes.chance(2 * swarm.crashAtChange);
         int effects = 1 + changes.below(1 << changes.below(EFFECTS_MAX_LOG2 + 1));
@@ -66,7 +84,7 @@ final class Nemesis {
     }
 
     private interface Harm {
-        void to(SimNode node, SimRandom random);
+        void to(Computer node, SimRandom random);
     }
 
     private void every(String name, Fault fault, long meanNanos, Harm harm) {
@@ -83,16 +101,16 @@ final class Nemesis {
                     if (stopped) {
                         return;
                     }
-                    harm.to(cluster.node(random.below(cluster.size())), random);
+                    harm.to(machines.get(random.below(machines.size())), random);
                     again(meanNanos, harm, random);
                 });
     }
 
-    private void crash(SimNode node, SimRandom random) {
+    private void crash(Computer node, SimRandom random) {
         boolean betweenEffects = random.chance(swarm.crashBetweenEffects);
         boolean atDisk = random.chance(0.5);
         int effects = 1 + random.below(1 << random.below(EFFECTS_MAX_LOG2 + 1));
-        SimProcess process = node.process();
+        ComputerProcess process = node.process();
         if (process == null) {
             return;
         }
@@ -105,51 +123,40 @@ final class Nemesis {
         }
     }
 
-    private void stop(SimNode node, SimRandom random) {
-        SimProcess process = node.process();
-        if (process != null && process.engineInUse() != null) {
+    private void stop(Computer node, SimRandom random) {
+        ComputerProcess process = node.process();
+        if (process != null && process.isStarted()) {
             world.trace.record(What.FAULT, node.index(), 3, 0);
             process.stop();
         }
     }
 
-    private void crashAll(SimNode unused, SimRandom random) {
-        for (int i = 0; i < cluster.size(); i++) {
-            SimProcess process = cluster.node(i).process();
+    private void crashAll(Computer unused, SimRandom random) {
+        for (int i = 0; i < machines.size(); i++) {
+            ComputerProcess process = machines.get(i).process();
             if (process != null) {
                 world.trace.record(What.FAULT, i, 4, 0);
-                process.die(cluster.node(i).drawCrashMode());
+                process.die(machines.get(i).drawCrashMode());
             }
         }
     }
 
-    private void pause(SimNode node, SimRandom random) {
+    private void pause(Computer node, SimRandom random) {
         node.pauseUntil(world.timeline.now() + random.exponential(swarm.pauseNanos));
     }
 
-    private void injectDiskErrors(SimNode node, SimRandom random) {
+    private void injectDiskErrors(Computer node, SimRandom random) {
         node.disk().failAtRandom(swarm.diskFaults);
         world.timeline.after(
                 random.exponential(swarm.diskErrorEveryNanos / 2),
                 () -> node.disk().failAtRandom(DiskFaults.NONE));
     }
 
-    /**
-     * Flips a bit on the last node's disk while that node is down. This fault hits no other node,
-     * so a majority keeps a good copy of all data.
-     */
-    private void flipBit(SimNode node, SimRandom random) {
-        SimNode victim = cluster.node(cluster.size() - 1);
-        if (cluster.size() > 2 && !victim.isUp()) {
-            cluster.repairs().flipBit(victim);
-        }
-    }
-
-    private void partition(SimNode node, SimRandom random) {
+    private void partition(Computer node, SimRandom random) {
         world.stats.count(Metric.PARTITIONS);
         List<int[]> links = new ArrayList<>();
         int shape = random.below(5);
-        boolean[] side = new boolean[cluster.size()];
+        boolean[] side = new boolean[machines.size()];
         for (int i = 0; i < side.length; i++) {
             side[i] = random.chance(0.5);
         }
@@ -187,9 +194,9 @@ final class Nemesis {
      * Holds back the messages of some nodes, one node after the other, and releases them in another
      * order.
      */
-    private void clog(SimNode unused, SimRandom random) {
+    private void clog(Computer unused, SimRandom random) {
         long spread = swarm.partitionEveryNanos / 2;
-        for (int i = 0; i < cluster.size(); i++) {
+        for (int i = 0; i < machines.size(); i++) {
             int victim = i;
             boolean chosen = random.chance(0.5);
             long from = random.exponential(spread / 4);
@@ -207,32 +214,18 @@ final class Nemesis {
         }
         world.trace.record(What.FAULT, victim, 6, clogged ? 1 : 0);
         world.trace.log(victim, clogged ? "is clogged" : "is not clogged any more");
-        cluster.network().clog(victim, clogged);
+        network.clog(victim, clogged);
     }
 
-    /**
-     * Replaces a disk. Only the last node is hit, so the others remain a majority with all data.
-     */
-    private void replaceDisk(SimNode unused, SimRandom random) {
-        SimNode victim = cluster.node(cluster.size() - 1);
-        boolean wipes = random.chance(0.5);
-        SimProcess process = victim.process();
-        if (cluster.size() < 3) {
-            return;
-        }
-        if (process != null) {
-            process.die(CrashMode.KEEP_ALL);
-        }
-        world.trace.record(What.FAULT, victim.index(), 7, wipes ? 1 : 0);
-        cluster.repairs().undoDamage(victim);
-        victim.replaceDisk(wipes);
+    private void replaceDisk(Computer unused, SimRandom random) {
+        diskLoss.replaceDisk(random.chance(0.5));
     }
 
-    private void cutOneWay(SimNode node, SimRandom random) {
+    private void cutOneWay(Computer node, SimRandom random) {
         world.stats.count(Metric.ONE_WAY_CUTS);
         List<int[]> links = new ArrayList<>();
         boolean deaf = random.chance(0.5);
-        for (int other = 0; other < cluster.size(); other++) {
+        for (int other = 0; other < machines.size(); other++) {
             if (other != node.index() && random.chance(0.7)) {
                 int[] link = {node.index(), other};
                 links.add(deaf ? new int[] {link[1], link[0]} : link);
@@ -242,7 +235,6 @@ final class Nemesis {
     }
 
     private void cut(List<int[]> links, SimRandom random) {
-        SimNetwork network = cluster.network();
         for (int[] link : links) {
             world.trace.record(What.FAULT, link[0], 5, link[1]);
             network.cut(link[0], link[1], true);

@@ -121,7 +121,7 @@ final class RecoveryCheck {
             if (world.timeline.now() >= deadline) {
                 world.fail(broken + " within " + limit.toMillis() + " ms" + cluster.describe());
             }
-            cluster.runUntil(world.timeline.now() + STEP_NANOS);
+            world.runUntil(world.timeline.now() + STEP_NANOS);
         }
     }
 

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -77,9 +76,9 @@ final class SimCluster {
             nodes.add(new SimNode(this, world, member.id()));
         }
 
-        this.network = new SimNetwork(world, nodes);
+        this.network = SimNetwork.between(world, nodes);
         this.workload = new SimWorkload(world, this, oracle, options);
-        this.nemesis = new Nemesis(world, this);
+        this.nemesis = new Nemesis(world, nodes, network, new LastNodeLoss(this));
         this.engines = engines.apply(this);
         this.repairs = repairs.apply(this);
         this.operator = new Operator(world, this, options.operated());
@@ -148,7 +147,7 @@ final class SimCluster {
     SimReport run(List<RecoveryRule> rules) {
         Stopwatch watch = new Stopwatch();
         begin();
-        runUntil(options.turmoil().toNanos());
+        world.runUntil(options.turmoil().toNanos());
         if (!world.isBroken()) {
             stopFaults();
             converge("the faults stopped");
@@ -169,13 +168,7 @@ final class SimCluster {
         }
         stopAll();
         checkHistory();
-        world.stats.finish(world.timeline.now(), watch.realNanos(), watch.cpuNanos());
-        return new SimReport(
-                seed,
-                world.trace.hash(),
-                world.stats,
-                Optional.ofNullable(world.failure()).map(this::withTime),
-                world.trace.lines());
+        return world.report(seed, watch);
     }
 
     SimWorkload workload() {
@@ -208,11 +201,6 @@ final class SimCluster {
         world.timeline.after(downtime, node::start);
     }
 
-    private String withTime(String rule) {
-        return String.format(
-                Locale.ROOT, "%s (at %.6f ms; %s)", rule, world.timeline.now() / 1e6, world.swarm);
-    }
-
     private void begin() {
         if (world.trace.isEnabled()) {
             world.trace.log(-1, "a world of " + world.swarm);
@@ -226,16 +214,6 @@ final class SimCluster {
         repairs.start();
         operator.start();
         engines.start();
-    }
-
-    void runUntil(long time) {
-        while (world.timeline.nextTime() <= time && !world.isBroken()) {
-            world.stats.count(Metric.EVENTS);
-            world.timeline.runNext();
-        }
-        if (!world.isBroken()) {
-            world.timeline.idleUntil(time);
-        }
     }
 
     boolean haveFaultsStopped() {
@@ -277,7 +255,7 @@ final class SimCluster {
                 world.fail(
                         "no agreement " + timeout.toSeconds() + " s after " + since + describe());
             }
-            runUntil(world.timeline.now() + POLL_NANOS);
+            world.runUntil(world.timeline.now() + POLL_NANOS);
             repairs.whileConverging();
         }
     }

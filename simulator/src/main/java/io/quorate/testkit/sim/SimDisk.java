@@ -1,5 +1,6 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.Bytes;
 import io.quorate.runtime.storage.Disk;
 import io.quorate.runtime.storage.DiskFile;
 import java.io.IOException;
@@ -77,8 +78,8 @@ public final class SimDisk implements Disk {
     }
 
     /** A copy of the durable files of a disk. */
-    static final class Image {
-        static final Image EMPTY = new Image(new TreeMap<>());
+    public static final class Image {
+        public static final Image EMPTY = new Image(new TreeMap<>());
 
         private final TreeMap<String, SimFile> files;
 
@@ -93,13 +94,13 @@ public final class SimDisk implements Disk {
         }
     }
 
-    /** Copies the durable files. The process that used the disk must be down. */
-    Image image() {
+    /** Copies the files whose names are durable, all at the same moment. */
+    public Image image() {
         return new Image(new Image(durableNames).copy());
     }
 
     /** Replaces all data by that of a copy. */
-    void restore(Image image) {
+    public void restore(Image image) {
         mounts++;
         nameChanges.clear();
         durableNames = image.copy();
@@ -122,6 +123,20 @@ public final class SimDisk implements Disk {
             }
         }
         return null;
+    }
+
+    /**
+     * The contents of the durable files whose names begin with {@code prefix}, one after the other.
+     * Causes no fault, and does not call the {@link DiskGuard}.
+     */
+    public Bytes peek(String prefix) {
+        Bytes all = Bytes.EMPTY;
+        for (SimFile file : durableNames.subMap(prefix, prefix + Character.MAX_VALUE).values()) {
+            ByteBuffer content = ByteBuffer.allocate(file.size());
+            file.read(0, content);
+            all = all.concat(Bytes.wrap(content.array()));
+        }
+        return all;
     }
 
     /** The names of all files. Does not call the {@link DiskGuard}. */

@@ -21,7 +21,6 @@ public final class SimHost {
     private final SimProcess process;
     private final SimCluster cluster;
     private final SimLanes lanes;
-    private int lanesCreated;
 
     SimHost(SimProcess process, SimCluster cluster) {
         this.process = process;
@@ -86,26 +85,22 @@ public final class SimHost {
         return new LaneSource() {
             @Override
             public Lanes lanes() {
-                return newLanes();
+                return process.newLanes();
             }
 
             @Override
             public Lanes blockingLanes() {
-                return newLanes();
+                return process.newLanes();
             }
 
             @Override
             public Lanes ownLanes(String purpose) {
-                return newLanes();
+                return process.newLanes();
             }
 
             @Override
             public void close() {}
         };
-    }
-
-    private SimLanes newLanes() {
-        return new SimLanes(process, cluster.world(), random("more lanes").split(lanesCreated++));
     }
 
     /** A separate directory on the node's disk. All faults of that disk affect it too. */
@@ -130,7 +125,7 @@ public final class SimHost {
      * #folder}.
      */
     public Executor newDiskLane() {
-        return newLanes()::disk;
+        return process.newDiskLane();
     }
 
     /** The ID of this boot, for opening a storage. */

@@ -9,7 +9,7 @@ import java.util.Deque;
  */
 final class SimLanes implements Lanes {
 
-    private final SimProcess process;
+    private final ComputerProcess process;
     private final World world;
     private final SimRandom random;
     private final Lane loop;
@@ -19,7 +19,7 @@ final class SimLanes implements Lanes {
     private final Lane disk;
     private boolean closed;
 
-    SimLanes(SimProcess process, World world, SimRandom random) {
+    SimLanes(ComputerProcess process, World world, SimRandom random) {
         this.process = process;
         this.world = world;
         this.random = random;
@@ -39,7 +39,7 @@ final class SimLanes implements Lanes {
     @Override
     public void loopAfter(long delayNanos, Runnable task) {
         // Rounded up, so that the task is not too early by the node's own clock.
-        long delay = (long) (delayNanos / process.clockRate()) + 2;
+        long delay = (long) (delayNanos / process.computer().clockRate()) + 2;
         world.timeline.after(delay, () -> loop.begin(task));
     }
 
@@ -47,7 +47,7 @@ final class SimLanes implements Lanes {
     public void apply(Runnable task) {
         // A task that the background lane submits is always the installation of a snapshot, so add
         // the simulated duration of an installation.
-        apply.submit(task, background.running ? process.node().installNanos() : 0);
+        apply.submit(task, background.running ? process.computer().installNanos() : 0);
     }
 
     @Override
@@ -62,12 +62,12 @@ final class SimLanes implements Lanes {
 
     /** Runs a task on the lane on which the write-ahead log writes and syncs. */
     void disk(Runnable task) {
-        disk.submit(task, process.node().syncDelayNanos());
+        disk.submit(task, process.computer().syncDelayNanos());
     }
 
     @Override
     public long nanoTime() {
-        return (long) (world.timeline.now() * process.clockRate());
+        return (long) (world.timeline.now() * process.computer().clockRate());
     }
 
     @Override
@@ -123,7 +123,7 @@ final class SimLanes implements Lanes {
             if (closed || process.isDead()) {
                 return;
             }
-            long resumes = process.pausedUntil();
+            long resumes = process.computer().pausedUntil();
             if (resumes > world.timeline.now()) {
                 world.timeline.at(resumes, next);
                 return;

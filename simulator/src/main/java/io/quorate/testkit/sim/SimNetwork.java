@@ -44,15 +44,7 @@ final class SimNetwork {
     }
 
     /** An envelope on its way, with what its sender would have presented in a handshake. */
-    private record Packet(Channel channel, Envelope envelope, UUID presented) {
-        int from() {
-            return envelope.from().value() - 1;
-        }
-
-        int to() {
-            return envelope.to().value() - 1;
-        }
-    }
+    private record Packet(int from, int to, Channel channel, Envelope envelope, UUID presented) {}
 
     SimNetwork(World world, List<? extends Receiver> receivers) {
         this.world = world;
@@ -64,9 +56,14 @@ final class SimNetwork {
         this.lastArrival = new long[nodes * nodes];
     }
 
-    void send(Channel channel, Envelope envelope, UUID presented) {
+    static SimNetwork between(World world, List<? extends Computer> machines) {
+        return new SimNetwork(world, machines.stream().map(Computer::asReceiver).toList());
+    }
+
+    /** Sends an envelope from one machine to another, both given by their indexes. */
+    void send(int from, int to, Channel channel, Envelope envelope, UUID presented) {
         world.stats.count(Metric.MESSAGES_SENT);
-        Packet packet = new Packet(channel, copy(envelope), presented);
+        Packet packet = new Packet(from, to, channel, copy(envelope), presented);
         world.trace.record(What.SEND, packet.from(), packet.to(), packet.envelope.payload().size());
         Swarm swarm = world.swarm;
         if (random.chance(swarm.loss) && !faultsStopped) {
@@ -193,12 +190,7 @@ final class SimNetwork {
         if (world.trace.isEnabled()) {
             world.trace.log(
                     packet.to(),
-                    "drop "
-                            + why
-                            + " from n"
-                            + packet.envelope.from()
-                            + " to n"
-                            + packet.envelope.to());
+                    "drop " + why + " from n" + (packet.from() + 1) + " to n" + (packet.to() + 1));
         }
     }
 

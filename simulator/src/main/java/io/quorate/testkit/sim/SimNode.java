@@ -1,62 +1,38 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.api.Channel;
 import io.quorate.api.ConsensusEngine;
-import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import io.quorate.testkit.sim.Trace.What;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated machine: its disk, its clock, and the process that currently runs on it, if any. */
-final class SimNode implements SimNetwork.Receiver {
+/** The machine of one node of a {@link SimCluster}, and what has happened to its disk. */
+final class SimNode extends Computer {
 
     private final SimCluster cluster;
-    private final World world;
     private final NodeId id;
-    private final SimRandom random;
-    private final SimDisk disk;
-    private final double clockRate;
     private MachineState durable = MachineState.EMPTY;
     private SimDisk.@Nullable Image image;
     private MachineState imageState = MachineState.EMPTY;
     private boolean knownToAll;
     private boolean diskReplaced;
-    private long pausedUntil;
     private int boots;
     private boolean diskDamaged;
     private boolean lost;
     private boolean flushesState = true;
-    private long syncDelayNanos;
-    private long installNanos;
     private @Nullable SimProcess process;
 
     SimNode(SimCluster cluster, World world, NodeId id) {
+        super(world, id.value() - 1);
         this.cluster = cluster;
-        this.world = world;
         this.id = id;
-        this.random = world.random.split("node").split(id.value());
-        this.disk = new SimDisk("disk of node " + id, random.split("disk"), world.stats);
-        this.clockRate = 1 + world.swarm.clockError * (2 * random.nextDouble() - 1);
     }
 
     NodeId id() {
         return id;
     }
 
-    int index() {
-        return id.value() - 1;
-    }
-
-    SimDisk disk() {
-        return disk;
-    }
-
-    double clockRate() {
-        return clockRate;
-    }
-
-    @Nullable SimProcess process() {
+    @Override
+    public @Nullable SimProcess process() {
         return process;
     }
 
@@ -101,45 +77,6 @@ final class SimNode implements SimNetwork.Receiver {
         return flushesState;
     }
 
-    /** Makes every sync of the log take {@code nanos} longer. */
-    void slowDownSyncs(long nanos) {
-        syncDelayNanos = nanos;
-    }
-
-    long syncDelayNanos() {
-        return syncDelayNanos;
-    }
-
-    /** Makes every install of a peer's snapshot take {@code nanos} longer. */
-    void slowDownInstalls(long nanos) {
-        installNanos = nanos;
-    }
-
-    long installNanos() {
-        return installNanos;
-    }
-
-    long pausedUntil() {
-        return pausedUntil;
-    }
-
-    void pauseUntil(long time) {
-        world.stats.count(Metric.PAUSES);
-        world.trace.record(What.FAULT, index(), 1, time);
-        log("pauses");
-        pausedUntil = time;
-    }
-
-    /** Stops all faults of this machine. */
-    void stopFaults() {
-        pausedUntil = 0;
-        disk.failAtRandom(DiskFaults.NONE);
-        disk.freeSpace();
-        if (process != null) {
-            process.dieAtEffect(0, false);
-        }
-    }
-
     /** Records that the disk was damaged, so that the node may report corruption from now on. */
     void markDamaged() {
         diskDamaged = true;
@@ -159,7 +96,7 @@ final class SimNode implements SimNetwork.Receiver {
 
     /** Flips one bit on the disk. The node must be down. */
     void flipBit() {
-        String file = disk.flipBit(random);
+        String file = disk().flipBit(random);
         if (file != null) {
             diskDamaged = true;
             log("a bit of '" + file + "' flips");
@@ -175,13 +112,13 @@ final class SimNode implements SimNetwork.Receiver {
     void replaceDisk(boolean wipes) {
         SimDisk.Image copy = wipes ? SimDisk.Image.EMPTY : image;
         if (copy == null) {
-            image = disk.image();
+            image = disk().image();
             imageState = durable;
             log("has its disk copied");
         } else if (knownToAll && !lost) {
             world.stats.count(wipes ? Metric.DISKS_WIPED : Metric.OLD_IMAGES_RESTORED);
             log(wipes ? "gets an empty disk" : "gets an old copy of its disk");
-            disk.restore(copy);
+            disk().restore(copy);
             durable = wipes ? MachineState.EMPTY : imageState;
             diskReplaced = true;
         }
@@ -209,7 +146,6 @@ final class SimNode implements SimNetwork.Receiver {
             world.stats.count(Metric.RESTARTS);
         }
         world.trace.record(What.START, index(), boots, durable.digest());
-        world.trace.up(index(), true);
         log("starts (boot " + boots + ") with its state at position " + durable.position());
         SimProcess booted = new SimProcess(cluster, world, this, random.split(boots));
         process = booted;
@@ -227,10 +163,7 @@ final class SimNode implements SimNetwork.Receiver {
         process = null;
         knownToAll = ended.isKnownToAll();
         world.trace.record(What.STOP, index(), boots, 0);
-        world.trace.up(index(), false);
-        log("is down, and its disk will " + mode.label());
-        disk.guardBy(DiskGuard.NONE);
-        disk.crash(mode);
+        goDown(mode);
         cluster.died(this, ended);
     }
 
@@ -251,25 +184,5 @@ final class SimNode implements SimNetwork.Receiver {
     void lose(String why) {
         log("is lost: " + why);
         lost = true;
-    }
-
-    CrashMode drawCrashMode() {
-        return world.swarm.crashMode(random);
-    }
-
-    void log(String text) {
-        if (world.trace.isEnabled()) {
-            world.trace.log(index(), text);
-        }
-    }
-
-    @Override
-    public long reachableFrom() {
-        return pausedUntil;
-    }
-
-    @Override
-    public boolean receive(Channel channel, Envelope envelope, UUID presented) {
-        return process != null && process.receive(channel, envelope, presented);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.api.LogFormat;
 import io.quorate.api.Member;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
+import io.quorate.api.Transport;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.repair.Repair;
 import io.quorate.runtime.repair.RepairLink;
@@ -39,7 +40,7 @@ final class SimRepair implements Scrubber.Owner {
     private final World world;
     private final SimNode node;
     private final SimProcess process;
-    private final SimTransport transport;
+    private final Transport transport;
     private final LogFormat format;
     private final RepairLink link;
     private @Nullable RepairableStorage storage;

@@ -10,7 +10,6 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -19,13 +18,13 @@ final class SimTransport implements Transport {
 
     private static final int PAYLOAD_BYTES_MAX = 8 << 20;
 
-    private final SimProcess process;
+    private final ComputerProcess process;
     private final SimNetwork network;
     private final TreeMap<Integer, EnvelopeListener> listeners = new TreeMap<>();
     private final TreeMap<NodeId, Member> peers = new TreeMap<>();
     private boolean running;
 
-    SimTransport(SimProcess process, SimNetwork network, List<Member> members) {
+    SimTransport(ComputerProcess process, SimNetwork network, List<Member> members) {
         this.process = process;
         this.network = network;
         updatePeers(members);
@@ -69,11 +68,13 @@ final class SimTransport implements Transport {
             throw new ConsensusError.TooLarge("payload", bytes, PAYLOAD_BYTES_MAX).asException();
         }
         process.effect(Trace.What.SEND, bytes);
-        boolean known = peers.containsKey(envelope.to()) && !envelope.to().equals(process.id());
-        if (!running || !known || !envelope.from().equals(process.id())) {
+        Member peer = envelope.to().equals(process.id()) ? null : peers.get(envelope.to());
+        if (!running || peer == null || !envelope.from().equals(process.id())) {
             return false;
         }
-        network.send(channel, envelope, process.bootToken());
+        process.onSend(envelope);
+        int to = process.machineOf(peer).index();
+        network.send(process.computer().index(), to, channel, envelope, process.bootToken());
         return true;
     }
 
@@ -108,10 +109,11 @@ final class SimTransport implements Transport {
     }
 
     private PeerLink link(Member peer) {
+        ComputerProcess other = process.machineOf(peer).process();
         return new PeerLink(
                 peer.id(),
                 peer.address(),
-                running && process.isRunning(peer.id()),
+                running && other != null && other.isStarted(),
                 0,
                 0,
                 0,
@@ -121,8 +123,8 @@ final class SimTransport implements Transport {
                 0,
                 0,
                 0,
-                process.bootsOf(peer.id()),
+                process.connectsTo(peer),
                 0,
-                Optional.empty());
+                process.problemOf(peer));
     }
 }

@@ -273,7 +273,7 @@ final class SimWorkload {
             }
             if (at.isPaused()) {
                 world.timeline.at(
-                        at.pausedUntil(),
+                        at.node().pausedUntil(),
                         () -> completeRead(at, floor, ready, state, register, number));
                 return;
             }

@@ -1,5 +1,7 @@
 package io.quorate.testkit.sim;
 
+import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,32 @@ final class World {
 
     void fail(String rule) {
         fail(rule, null);
+    }
+
+    /** Runs the events up to {@code time}, or until a rule is broken. */
+    void runUntil(long time) {
+        while (timeline.nextTime() <= time && !isBroken()) {
+            stats.count(Metric.EVENTS);
+            timeline.runNext();
+        }
+        if (!isBroken()) {
+            timeline.idleUntil(time);
+        }
+    }
+
+    /** Completes the statistics, and returns the result of the run. */
+    SimReport report(long seed, Stopwatch watch) {
+        stats.finish(timeline.now(), watch.realNanos(), watch.cpuNanos());
+        return new SimReport(
+                seed,
+                trace.hash(),
+                stats,
+                Optional.ofNullable(failure).map(this::withTime),
+                trace.lines());
+    }
+
+    private String withTime(String rule) {
+        return String.format(Locale.ROOT, "%s (at %.6f ms; %s)", rule, timeline.now() / 1e6, swarm);
     }
 
     boolean isBroken() {

@@ -97,7 +97,12 @@ class SimNetworkTest {
             }
             SimNetwork links = new SimNetwork(rough, nodes);
             for (int i = 0; i < 100 && nodes.size() > 1; i++) {
-                links.send(Channel.MESSAGES, envelope(1, 2, Bytes.utf8("m" + i)), new UUID(0, 1));
+                links.send(
+                        0,
+                        1,
+                        Channel.MESSAGES,
+                        envelope(1, 2, Bytes.utf8("m" + i)),
+                        new UUID(0, 1));
             }
             while (rough.timeline.nextTime() < Long.MAX_VALUE) {
                 rough.timeline.runNext();
@@ -117,7 +122,8 @@ class SimNetworkTest {
     }
 
     private void send(int from, int to, Bytes payload) {
-        network.send(Channel.MESSAGES, envelope(from, to, payload), new UUID(0, from));
+        network.send(
+                from - 1, to - 1, Channel.MESSAGES, envelope(from, to, payload), new UUID(0, from));
     }
 
     private static Envelope envelope(int from, int to, Bytes payload) {
