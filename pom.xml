@@ -853,6 +853,7 @@
                 <systemPropertyVariables>
                   <quorate.raft.worlds>20000</quorate.raft.worlds>
                   <quorate.paxos.worlds>20000</quorate.paxos.worlds>
+                  <quorate.people.worlds>10000</quorate.people.worlds>
                   <quorate.planted.worlds>3000</quorate.planted.worlds>
                   <quorate.replay.worlds>2000</quorate.replay.worlds>
                   <quorate.kv.operations>50000000</quorate.kv.operations>

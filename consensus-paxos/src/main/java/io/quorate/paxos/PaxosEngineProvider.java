@@ -89,6 +89,10 @@ public final class PaxosEngineProvider implements EngineProvider {
 
     @Override
     public ConsensusEngine create(EngineContext context) {
+        return ReplicaEngine.withThreads(spec(context), context);
+    }
+
+    EngineSpec<PaxosMessage> spec(EngineContext context) {
         PaxosConfig config =
                 PaxosSettings.config(context.settings(), context.transport().payloadBytesMax());
         if (!context.initialMembers().contains(context.self())) {
@@ -96,15 +100,13 @@ public final class PaxosEngineProvider implements EngineProvider {
                     .asException();
         }
         SettingProblem.refuse(problems(context.settings(), context.initialMembers()));
-        EngineSpec<PaxosMessage> spec =
-                new EngineSpec<>(
-                        name(),
-                        capabilities(context.settings()),
-                        core -> new PaxosCore(core, config.withRecordsUpTo(core.recordBytesMax())),
-                        new PaxosCodec(),
-                        COMMAND_OVERHEAD_BYTES,
-                        PaxosSettings.tick(context.settings()));
-        return ReplicaEngine.withThreads(spec, context);
+        return new EngineSpec<>(
+                name(),
+                capabilities(context.settings()),
+                core -> new PaxosCore(core, config.withRecordsUpTo(core.recordBytesMax())),
+                new PaxosCodec(),
+                COMMAND_OVERHEAD_BYTES,
+                PaxosSettings.tick(context.settings()));
     }
 
     @Override

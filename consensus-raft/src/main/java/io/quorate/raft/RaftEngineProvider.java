@@ -80,17 +80,19 @@ public final class RaftEngineProvider implements EngineProvider {
 
     @Override
     public ConsensusEngine create(EngineContext context) {
+        return ReplicaEngine.withThreads(spec(context), context);
+    }
+
+    EngineSpec<RaftMessage> spec(EngineContext context) {
         RaftConfig config =
                 RaftSettings.config(context.settings(), context.transport().payloadBytesMax());
-        EngineSpec<RaftMessage> spec =
-                new EngineSpec<>(
-                        name(),
-                        capabilities(context.settings()),
-                        core -> new RaftCore(core, config),
-                        new RaftCodec(),
-                        COMMAND_OVERHEAD_BYTES,
-                        RaftSettings.tick(context.settings()));
-        return ReplicaEngine.withThreads(spec, context);
+        return new EngineSpec<>(
+                name(),
+                capabilities(context.settings()),
+                core -> new RaftCore(core, config),
+                new RaftCodec(),
+                COMMAND_OVERHEAD_BYTES,
+                RaftSettings.tick(context.settings()));
     }
 
     @Override

@@ -212,6 +212,7 @@ class ArchitectureTest {
                                 "io.quorate.kv",
                                 "io.quorate.kv.client..",
                                 "io.quorate.testkit.history..",
+                                "io.quorate.testkit.people..",
                                 "io.quorate.testkit.race..",
                                 "io.quorate.testkit.search..",
                                 "io.quorate.testkit.sim.."))

@@ -4,6 +4,8 @@ import io.quorate.api.Providers;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.Terminal;
 import io.quorate.server.log.Logging;
+import io.quorate.testkit.people.Act;
+import io.quorate.testkit.people.PeopleSimulation;
 import io.quorate.testkit.search.Search;
 import io.quorate.testkit.search.SearchBounds;
 import io.quorate.testkit.search.SearchReport;
@@ -15,6 +17,7 @@ import io.quorate.testkit.sim.SimStats;
 import io.quorate.testkit.sim.SimulatedEngine;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
@@ -41,6 +44,7 @@ import picocli.CommandLine.Spec;
             "  quorate sim --engine raft --seeds 1000",
             "  quorate sim --engine paxos --seeds 500 --nodes 4 --quorum simple:3,2",
             "  quorate sim --engine raft --seed 4711",
+            "  quorate sim --engine paxos --people --seeds 200",
             "  quorate sim --engine raft --exhaustive --depth 10"
         })
 final class SimCommand implements Callable<Integer> {
@@ -101,7 +105,7 @@ final class SimCommand implements Callable<Integer> {
     @Option(
             names = "--turmoil",
             paramLabel = "SECONDS",
-            description = "Virtual seconds of faults in each world (default 5).")
+            description = "Virtual seconds of faults in each world (default 5; 12 with --people).")
     private @Nullable Integer turmoil;
 
     @Option(
@@ -109,6 +113,13 @@ final class SimCommand implements Callable<Integer> {
             paramLabel = "M",
             description = "Starts no new world after M minutes.")
     private @Nullable Integer minutes;
+
+    @Option(
+            names = "--people",
+            description =
+                    "Runs two clusters with an operator who wipes, copies and swaps folders,"
+                            + " swaps addresses, and edits configs.")
+    private boolean people;
 
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
@@ -135,12 +146,35 @@ final class SimCommand implements Callable<Integer> {
                 Providers.load("simulated engine", ServiceLoader.load(SimulatedEngine.class))
                         .named(engine);
         Duration length = turmoil == null ? null : Duration.ofSeconds(turmoil);
+        Worlds worlds = people ? withPeople(simulated, length) : ofMachines(simulated, length);
+        return seed == null ? runMany(worlds) : replay(worlds, seed);
+    }
+
+    /** Runs the world of a seed, and keeps the last lines of its trace. */
+    private interface Worlds {
+        SimReport run(long seed, int traceLines);
+    }
+
+    private Worlds ofMachines(SimulatedEngine simulated, @Nullable Duration length) {
         SimRequest request = new SimRequest(nodes, quorum, length);
-        return seed == null ? runMany(simulated, request) : replay(simulated, request, seed);
+        return (one, traceLines) -> simulated.simulation(one, request).trace(one, traceLines);
+    }
+
+    private Worlds withPeople(SimulatedEngine simulated, @Nullable Duration length) {
+        PeopleSimulation simulation =
+                new PeopleSimulation(
+                        Providers.engines().named(engine),
+                        simulated,
+                        length == null ? PeopleSimulation.TURMOIL : length,
+                        List.of(Act.values()));
+        return (one, traceLines) -> simulation.run(one, traceLines).report();
     }
 
     private void checkCombination() {
         GivenOptions given = GivenOptions.of(spec);
+        if (people) {
+            given.refuse("is not possible with --people", "--exhaustive", "--nodes", "--quorum");
+        }
         if (search != null) {
             if (quorum != null && !quorum.equals("majority")) {
                 given.refuse(
@@ -199,12 +233,12 @@ final class SimCommand implements Callable<Integer> {
         }
     }
 
-    private int runMany(SimulatedEngine simulated, SimRequest request) {
+    private int runMany(Worlds worlds) {
         SimStats sum = new SimStats();
         int step = Math.max(1, seeds / PROGRESS_MAX);
         for (int i = 0; i < seeds && !isTimeUp(sum); i++) {
             long next = first + i;
-            SimReport report = simulated.simulation(next, request).run(next);
+            SimReport report = worlds.run(next, 0);
             sum.add(report.stats());
             if (report.failure().isPresent()) {
                 return print(sum, next, report.failure().get());
@@ -218,8 +252,8 @@ final class SimCommand implements Callable<Integer> {
         return print(sum, 0, null);
     }
 
-    private int replay(SimulatedEngine simulated, SimRequest request, long one) {
-        SimReport report = simulated.simulation(one, request).trace(one, lines);
+    private int replay(Worlds worlds, long one) {
+        SimReport report = worlds.run(one, lines);
         if (!json) {
             PrintWriter out = spec.commandLine().getOut();
             report.trace().forEach(out::println);
@@ -250,7 +284,7 @@ final class SimCommand implements Callable<Integer> {
         append(text, "--nodes", nodes);
         append(text, "--quorum", quorum);
         append(text, "--turmoil", turmoil);
-        return text.toString();
+        return people ? text + " --people" : text.toString();
     }
 
     private static void append(StringBuilder text, String option, @Nullable Object value) {

@@ -31,6 +31,22 @@ class SimCommandTest {
     }
 
     @Test
+    void worldsWithPeopleHaveAnOperatorAndTheirOwnSizes() {
+        Ran ran =
+                run(
+                        "sim",
+                        "--engine=paxos",
+                        "--people",
+                        "--seed=3",
+                        "--turmoil=3",
+                        "--lines=99999");
+        assertThat(ran.exit).isZero();
+        assertThat(ran.out).contains("the operator's acts are", "every rule was kept");
+        assertThat(run("sim", "--engine=raft", "--people", "--nodes=3").err)
+                .contains("--nodes is not possible with --people");
+    }
+
+    @Test
     void optionsThatAnotherMakesVoidAreReported() {
         assertThat(run("sim", "--engine=canary", "--seed=1", "--seeds=9").err.lines())
                 .containsExactly("warning: --seeds has no effect with --seed");

@@ -1,9 +1,11 @@
 package io.quorate.paxos;
 
+import io.quorate.api.EngineContext;
 import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.PaxosCore;
 import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.Priority;
+import io.quorate.runtime.host.EngineSpec;
 import io.quorate.testkit.race.Contender;
 import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.SimulatedEngine;
@@ -29,6 +31,11 @@ public final class SimulatedPaxos implements SimulatedEngine {
     @Override
     public Simulation<?> simulation(long seed, SimRequest request) {
         return PaxosSimulation.of(seed, request);
+    }
+
+    @Override
+    public Optional<EngineSpec<?>> spec(EngineContext context) {
+        return Optional.of(new PaxosEngineProvider().spec(context));
     }
 
     @Override

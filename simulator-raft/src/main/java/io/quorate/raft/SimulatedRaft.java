@@ -1,8 +1,10 @@
 package io.quorate.raft;
 
 import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineContext;
 import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;
+import io.quorate.runtime.host.EngineSpec;
 import io.quorate.testkit.race.Contender;
 import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.SimulatedEngine;
@@ -33,6 +35,11 @@ public final class SimulatedRaft implements SimulatedEngine {
                     .asException();
         }
         return RaftSimulation.of(seed, request);
+    }
+
+    @Override
+    public Optional<EngineSpec<?>> spec(EngineContext context) {
+        return Optional.of(new RaftEngineProvider().spec(context));
     }
 
     @Override

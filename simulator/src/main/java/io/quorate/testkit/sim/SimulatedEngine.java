@@ -1,6 +1,8 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.EngineContext;
 import io.quorate.api.Provider;
+import io.quorate.runtime.host.EngineSpec;
 import io.quorate.testkit.race.Contender;
 import java.util.Optional;
 
@@ -28,6 +30,14 @@ public interface SimulatedEngine extends Provider {
      * @param quorum the kind of quorum, as in the engine's configuration
      */
     default Optional<Contender<?>> contender(String quorum) {
+        return Optional.empty();
+    }
+
+    /**
+     * The engine as its real provider would create it from the context's settings, for worlds in
+     * which people edit them. Empty if the engine cannot run in such worlds.
+     */
+    default Optional<EngineSpec<?>> spec(EngineContext context) {
         return Optional.empty();
     }
 }

@@ -1,0 +1,126 @@
+package io.quorate.testkit.people;
+
+import io.quorate.api.FoundingRule;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.testkit.sim.Fleet;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The rules of liveness for one site, once the faults have stopped and all addresses are right. A
+ * history with an intact majority must serve, and take new and replaced nodes. A site without one
+ * must be able to begin again.
+ */
+record Recovery(PeopleWorld world, Site site) {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    void check() {
+        Optional<Lineage> survivor = site.survivor();
+        if (survivor.isEmpty()) {
+            beginAgain();
+            return;
+        }
+        Lineage lineage = survivor.get();
+        List<Member> members = site.members();
+        for (Node node : site.nodesInUse()) {
+            node.configure(site.config(node.id(), members));
+            if (node.folder().lineage().isCloneOf(lineage)) {
+                // A new node could join either; see BlindSpots.
+                node.stop();
+            } else {
+                node.start();
+            }
+        }
+        awaitService(lineage);
+        world.count("histories that served again");
+        if (world.software().isServer()) {
+            replaceLostNode(lineage);
+        }
+        addNode(lineage);
+        awaitService(lineage);
+    }
+
+    private void beginAgain() {
+        site.nodes().forEach(Node::stop);
+        // A connection carries no message of a process that has ended before it was made.
+        world.fleet().runUntil(() -> false, Duration.ofSeconds(6));
+        for (Node node : site.founderNodes()) {
+            node.configure(site.config(node.id(), site.founders()));
+            if (!isUnused(node)) {
+                node.exchangeFolder(Folder.Copy.empty());
+            }
+            node.start();
+        }
+        await("its nodes start", () -> site.running().size() == site.founders().size());
+        if (site.rule() == FoundingRule.MANUAL) {
+            site.running().forEach(NodeProcess::requestFounding);
+        }
+        await("it is founded again", () -> site.survivor().isPresent());
+        site.survivor().ifPresent(this::awaitService);
+    }
+
+    /** Whether a node has only waited so far, perhaps with a wrong list. That leaves no harm. */
+    private boolean isUnused(Node node) {
+        Folder folder = node.folder();
+        return node.isIntact()
+                && folder.lineage().isUnused()
+                && !folder.isReplacement()
+                && !world.software().hasHistory(node);
+    }
+
+    /** Waits until a new write is acknowledged, and every intact member has applied it. */
+    private void awaitService(Lineage lineage) {
+        int before = lineage.current().acknowledged();
+        await(
+                "its intact members apply a new write",
+                () ->
+                        lineage.current().acknowledged() > before
+                                && site.leaderOf(lineage)
+                                        .filter(leader -> haveMoreThan(before, leader))
+                                        .isPresent());
+    }
+
+    private boolean haveMoreThan(int commands, NodeProcess leader) {
+        Membership members = leader.engine().status().membership();
+        return site.nodesOf(leader.lineage()).stream()
+                .filter(node -> members.contains(node.id()))
+                .allMatch(
+                        node ->
+                                node.running()
+                                        .filter(process -> process.tally().count() > commands)
+                                        .isPresent());
+    }
+
+    private void replaceLostNode(Lineage lineage) {
+        List<Node> intact = site.nodesOf(lineage);
+        site.members().stream()
+                .map(member -> site.node(member.id()))
+                .filter(node -> !intact.contains(node) && !node.isIntact())
+                .findFirst()
+                .ifPresent(
+                        node ->
+                                await(
+                                        node + " is replaced",
+                                        Procedure.replace(world, node, lineage)::isDone));
+    }
+
+    private void addNode(Lineage lineage) {
+        boolean votes = world.fleet().random("recovery").split(site.toString()).chance(0.5);
+        Member.Role listedAs = votes ? Member.Role.VOTER : Member.Role.LEARNER;
+        await(
+                site.reserve() + " is added",
+                Procedure.add(world, site.reserve(), lineage, listedAs)::isDone);
+    }
+
+    private void await(String goal, BooleanSupplier isReached) {
+        Fleet fleet = world.fleet();
+        fleet.log(site + " waits until " + goal);
+        if (!fleet.runUntil(isReached, LIMIT) && !fleet.isBroken()) {
+            fleet.fail("%s waits in vain until %s; %s".formatted(site, goal, site.explain()));
+        }
+    }
+}
