@@ -152,7 +152,7 @@ class BuildingBlocksTest {
                 flow,
                 isNewest ->
                         listeners.deliver(
-                                Channel.MESSAGES, List.of(batch), isNewest, envelope -> {}));
+                                Channel.MESSAGES, List.of(batch), null, isNewest, envelope -> {}));
     }
 
     @Test
@@ -166,7 +166,7 @@ class BuildingBlocksTest {
                     arrived.add(envelope);
                     listeners.unlisten(0);
                 });
-        listeners.deliver(Channel.MESSAGES, List.of(of(1), of(2)), () -> true, taken::add);
+        listeners.deliver(Channel.MESSAGES, List.of(of(1), of(2)), null, () -> true, taken::add);
         assertThat(arrived).containsExactly(of(1));
         assertThat(taken).containsExactly(of(1));
     }
