@@ -35,7 +35,6 @@ public final class Client {
     /** The handler of a client's connection. */
     public interface Link extends Pipeline.Owner, Subscriber.Output {
         /** Whether the connection is closed, or the client has closed its output. */
-        @Override
         boolean isGone();
     }
 
