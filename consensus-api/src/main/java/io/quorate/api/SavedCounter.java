@@ -26,18 +26,29 @@ public record SavedCounter(long value, long timeMillis) {
      * The first number to give out after a restore. All replicas must get the same one, so take the
      * time from a command.
      *
-     * @param nowMillis the Unix time at which the restored group begins to serve. If it is before
-     *     the backup or implausible, a clock is wrong, and the backup counts as at least a year old
+     * @param nowMillis the Unix time at which the restored group begins to serve. If the counter is
+     *     ahead of it, a clock is or was wrong, and the counter skips the backup's age instead: at
+     *     least a year if the time is implausible, or before the backup
      */
     public long resumeAt(long nowMillis) {
+        // A clock that was reset may show the very first days, when the count is still small.
+        if (isPlausible(nowMillis)
+                && nowMillis >= FIRST_MILLIS + YEAR_MILLIS
+                && countAt(nowMillis) > value) {
+            return countAt(nowMillis) + 1;
+        }
         long savedMillis = isPlausible(timeMillis) ? timeMillis : FIRST_MILLIS;
         long elapsedMillis = nowMillis - savedMillis;
         if (elapsedMillis < 0 || !isPlausible(nowMillis)) {
             // The remainder grows with the wrong clock, so that a later restore still skips more.
             elapsedMillis = YEAR_MILLIS + Math.floorMod(elapsedMillis, YEAR_MILLIS);
         }
-        long saved = Math.max(value, (savedMillis - FIRST_MILLIS) * COUNTS_PER_MILLI);
+        long saved = Math.max(value, countAt(savedMillis));
         return Math.addExact(saved, elapsedMillis * COUNTS_PER_MILLI + 1);
+    }
+
+    private static long countAt(long millis) {
+        return (millis - FIRST_MILLIS) * COUNTS_PER_MILLI;
     }
 
     private static boolean isPlausible(long millis) {

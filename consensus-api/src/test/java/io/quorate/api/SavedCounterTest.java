@@ -37,7 +37,7 @@ class SavedCounterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1970-01-01T00:00:00Z", "2027-02-28T12:00:00Z", "9999-01-01T00:00:00Z"})
+    @ValueSource(strings = {"1970-01-01T00:00:00Z", "2025-01-01T00:00:30Z", "9999-01-01T00:00:00Z"})
     void aClockThatCannotBeRightSkipsAYearAndStillMoreEachTime(Instant wrong) {
         SavedCounter saved = new SavedCounter(500, MONDAY);
         long first = saved.resumeAt(wrong.toEpochMilli());
@@ -51,6 +51,29 @@ class SavedCounterTest {
     @ValueSource(longs = {Long.MIN_VALUE, 0, Long.MAX_VALUE})
     void aBackupWithoutAPlausibleTimeContinuesLikeAnyOther(long timeMillis) {
         assertThat(new SavedCounter(500, timeMillis).resumeAt(MONDAY))
-                .isEqualTo(new SavedCounter(0, MONDAY).resumeAt(MONDAY) + 500);
+                .isEqualTo(new SavedCounter(500, MONDAY).resumeAt(MONDAY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 1_000, 86_400_000, -86_400_000})
+    void restoresKeepTheirOrderWhateverTheClocksShowedAtTheBackup(long errorMillis) {
+        SavedCounter oldest = new SavedCounter(500, MONDAY - HOUR);
+        long given = oldest.resumeAt(MONDAY - 1_000) + 500;
+        SavedCounter saved = new SavedCounter(given, MONDAY + errorMillis);
+
+        long first = saved.resumeAt(MONDAY);
+        long second = saved.resumeAt(MONDAY + HOUR);
+
+        assertThat(first).isGreaterThan(given + 900_000);
+        assertThat(second).isEqualTo(first + COUNTS_IN_AN_HOUR);
+        assertThat(oldest.resumeAt(MONDAY + 2 * HOUR)).isEqualTo(second + COUNTS_IN_AN_HOUR);
+    }
+
+    @Test
+    void aClockBehindAnEarlierRestoreSkipsAYear() {
+        long given = new SavedCounter(500, MONDAY).resumeAt(MONDAY);
+
+        assertThat(new SavedCounter(given, MONDAY).resumeAt(MONDAY - HOUR))
+                .isGreaterThan(given + 365 * 24 * COUNTS_IN_AN_HOUR);
     }
 }
