@@ -108,8 +108,8 @@ final class Head {
         if (raisedFor == restoredVersion || deletion.isPresent()) {
             return;
         }
-        raisedFor = restoredVersion;
         revision = raisedRevision();
+        raisedFor = restoredVersion;
         compacted = revision;
         sweepLimit = revision;
         nextLimitMillis = Keyspace.NEVER;
@@ -117,8 +117,9 @@ final class Head {
 
     private long raisedRevision() {
         long floor = restoredVersion / VERSIONS_PER_REVISION;
-        // An imported revision may be above the floor, and must still move further at each restore.
-        return revision < floor ? floor : revision + floor;
+        // An imported revision may be above the floor. It then moves as far as the floor has since
+        // the last raise, so that the skips of a chain of restores do not add up.
+        return revision < floor ? floor : revision + floor - raisedFor / VERSIONS_PER_REVISION;
     }
 
     /** The position in the history after the last finished revision: the state that readers see. */

@@ -96,6 +96,17 @@ class RestoreTest {
     }
 
     @Test
+    void anOlderBackupOfAHighImportedRevisionContinuesAboveANewerOne() {
+        StoreImport.begin(old.driver::call).finish(1L << 60);
+        Backup older = old.driver.backUp();
+        VirtualNode first = restored(older);
+        putOften(first);
+        long seen = putOften(restored(first.driver.backUp()));
+
+        assertThat(revisionOf(restored(older))).isGreaterThan(seen);
+    }
+
+    @Test
     void leasesGetNewIds() {
         old.put("k", "saved");
         Backup backup = old.driver.backUp();
