@@ -5,6 +5,8 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
 import io.quorate.runtime.host.Lanes;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -50,9 +52,7 @@ final class MembershipConfirmation {
                             .asException());
         }
         if (!running.machine().isOpen()) {
-            return CompletableFuture.failedStage(
-                    new ConsensusError.Overloaded("changes of engine and members in progress", 1)
-                            .asException());
+            return CompletableFuture.failedStage(engineIsChanging());
         }
         CompletableFuture<Membership> outcome = new CompletableFuture<>();
         Runnable abort =
@@ -62,8 +62,13 @@ final class MembershipConfirmation {
                                         .asException());
         pending.add(abort);
         outcome.whenComplete((members, failure) -> pending.remove(abort));
-        running.engine()
-                .changeMembership(new MembershipChange(expected, change.members(), change.forced()))
+        MembershipChange own = new MembershipChange(expected, change.members(), change.forced());
+        caughtUp()
+                .thenCompose(
+                        done ->
+                                running.machine().isOpen()
+                                        ? running.engine().changeMembership(own)
+                                        : CompletableFuture.failedStage(engineIsChanging()))
                 .whenComplete(
                         (members, failure) -> {
                             if (failure != null) {
@@ -73,6 +78,29 @@ final class MembershipConfirmation {
                             }
                         });
         return outcome;
+    }
+
+    /**
+     * Completes once a leader has applied the commands of earlier leaders. They may have ended the
+     * generation, and the old engine would then drop members that the next one needs.
+     */
+    private CompletionStage<Void> caughtUp() {
+        if (!running.engine().status().leading()) {
+            return CompletableFuture.completedStage(null);
+        }
+        return running.engine()
+                .read(ReadMode.LINEARIZABLE)
+                .thenAccept(
+                        read -> {
+                            if (read instanceof ReadResult.Refused refused) {
+                                throw refused.error().asException();
+                            }
+                        });
+    }
+
+    private static ConsensusException engineIsChanging() {
+        return new ConsensusError.Overloaded("changes of engine and members in progress", 1)
+                .asException();
     }
 
     /**
@@ -88,7 +116,7 @@ final class MembershipConfirmation {
                             versions + stale.expectedVersion(), versions + stale.actualVersion())
                     .asException();
         }
-        return failure;
+        return cause == null ? failure : cause;
     }
 
     private void confirm(Membership members, CompletableFuture<Membership> outcome) {

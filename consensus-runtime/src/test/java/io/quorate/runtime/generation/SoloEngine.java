@@ -77,6 +77,9 @@ final class SoloEngine implements ConsensusEngine {
     /** What a change of members gives, which this node itself has not seen decided. */
     private volatile @Nullable Membership others;
 
+    /** Commands of an earlier leader, which only a read makes this engine apply. */
+    private volatile List<Bytes> unapplied = List.of();
+
     private SoloEngine(Provider provider, EngineContext context) {
         this.provider = provider;
         this.context = context;
@@ -115,10 +118,17 @@ final class SoloEngine implements ConsensusEngine {
 
     @Override
     public CompletionStage<ReadResult> read(ReadMode mode) {
+        List<Bytes> earlier = unapplied;
+        unapplied = List.of();
+        earlier.forEach(this::propose);
         return CompletableFuture.completedStage(
                 closed
                         ? new ReadResult.Refused(new ConsensusError.Closed())
                         : ReadResult.Ready.at(position));
+    }
+
+    void inherit(Bytes... commands) {
+        unapplied = List.of(commands);
     }
 
     /** Lets the other members decide the next change of members, ahead of this node. */

@@ -387,6 +387,17 @@ class SwitchableEngineTest {
     }
 
     @Test
+    void newLeaderPassesOnNoChangeOfMembersBehindAnEndThatItHasNotApplied() throws Exception {
+        begin();
+        in(first).inherit(CLOSE.encode(), new Seal.Open(1, MEMBERS.members(), 1, 1).encode());
+        MembershipChange change = new MembershipChange(0, MEMBERS.members(), false);
+
+        assertThatThrownBy(() -> in(engine.changeMembership(change).toCompletableFuture()))
+                .extracting(failure -> ((ConsensusException) failure).error())
+                .isInstanceOf(ConsensusError.Overloaded.class);
+    }
+
+    @Test
     void bringsAStateUpAgainFromTheOldestGenerationThatHasNoSnapshotBehindIt() throws Exception {
         begin();
         in(first).propose(Bytes.utf8("a command"));
