@@ -63,12 +63,23 @@ public record TimeOffset(long millis, List<Long> earlier) {
         List<Long> below = new ArrayList<>(earlier);
         below.add(millis);
         below.removeIf(before -> before >= newMillis - toleranceMillis);
-        if (below.size() > EARLIER_MAX) {
+        return new TimeOffset(newMillis, trimmed(below));
+    }
+
+    /** Returns this offset with one more earlier offset, which is never the one that is dropped. */
+    public TimeOffset withEarlier(long earlierMillis) {
+        List<Long> extended = new ArrayList<>(earlier);
+        extended.add(earlierMillis);
+        return new TimeOffset(millis, trimmed(extended).stream().sorted().toList());
+    }
+
+    private static List<Long> trimmed(List<Long> offsets) {
+        if (offsets.size() > EARLIER_MAX) {
             // Drop the second smallest offset. The smallest is kept, since it is the one to return
             // to if all steps of the clocks are undone.
-            below.remove(1);
+            offsets.remove(1);
         }
-        return new TimeOffset(newMillis, below);
+        return offsets;
     }
 
     /** The smallest of the present offset and the earlier ones. */

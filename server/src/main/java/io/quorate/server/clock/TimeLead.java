@@ -3,9 +3,6 @@ package io.quorate.server.clock;
 import static io.quorate.server.clock.Clocks.AGREED_MILLIS;
 
 import io.quorate.kv.state.TimeOffset;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 
 /**
  * How far the group's time is ahead of the two middle clocks, which are the same clock if an odd
@@ -13,9 +10,6 @@ import java.util.List;
  * the time offset under which the group's time would continue without a jump.
  */
 record TimeLead(long overLowerMillis, long overUpperMillis) {
-
-    /** As many earlier offsets as {@link TimeOffset#changedTo} keeps. */
-    private static final int EARLIER_MAX = 8;
 
     /** Whether the group's time lags behind a clock that may be the right one. */
     boolean mayLag(TimeOffset offset) {
@@ -48,12 +42,6 @@ record TimeLead(long overLowerMillis, long overUpperMillis) {
         while (lowered.earlier().contains(added)) {
             added--;
         }
-        List<Long> earlier = new ArrayList<>(lowered.earlier());
-        if (earlier.size() >= EARLIER_MAX) {
-            earlier.remove(1);
-        }
-        earlier.add(added);
-        Collections.sort(earlier);
-        return new TimeOffset(lowered.millis(), earlier);
+        return lowered.withEarlier(added);
     }
 }
