@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  */
 final class ResumptionTime {
 
-    /** How long a leader waits for a clock that confirms its own, or outvotes a wrong one. */
+    /** How long a leader waits for the first clock of a peer. */
     static final long PATIENCE_MILLIS = 3_000;
 
     private final ClockReadings readings;
@@ -30,9 +30,17 @@ final class ResumptionTime {
         if (ahead.isPresent()) {
             return OptionalLong.of(readings.ownMillis() - ahead.getAsLong());
         }
+        if (awaitsThirdClock(members)) {
+            return OptionalLong.empty();
+        }
         boolean isSettled = readings.isConfirmed() || readings.count() >= members || hasWaited();
         // Of two clocks the later one is safe now, whichever is wrong.
         return isSettled ? OptionalLong.of(readings.latestMillis()) : OptionalLong.empty();
+    }
+
+    /** Whether the two known clocks disagree, and another member's could decide between them. */
+    boolean awaitsThirdClock(int members) {
+        return members > 2 && readings.count() == 2 && !readings.isConfirmed();
     }
 
     private boolean hasWaited() {

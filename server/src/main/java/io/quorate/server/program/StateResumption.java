@@ -56,6 +56,23 @@ public final class StateResumption implements NodeService {
         checkSoon();
     }
 
+    /** Why this leader still refuses writes, with the way out; empty if it does not. */
+    public Optional<String> obstacle() {
+        if (!store.isSuspended()) {
+            return Optional.empty();
+        }
+        EngineStatus status = engine.status();
+        if (!status.leading()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                time.awaitsThirdClock(status.membership().members().size())
+                        ? "the restored cluster chooses its versions by the time, but the only two"
+                                + " known clocks disagree: set the wrong one right, or start a"
+                                + " third node"
+                        : "the restored cluster has not chosen its versions yet");
+    }
+
     private void checkSoon() {
         if (store.isSuspended()) {
             task.runWithin(0);

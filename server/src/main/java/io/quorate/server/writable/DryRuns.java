@@ -19,6 +19,7 @@ import io.quorate.server.kv.MethodTable;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.program.MissingPrograms;
 import io.quorate.server.program.ProgramCommands;
+import io.quorate.server.program.StateResumption;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class DryRuns {
     private final ConsensusEngine engine;
     private final DivergenceMonitor divergence;
     private final MissingPrograms missing;
+    private final StateResumption resumption;
     private final DiskFullGuard disks;
     private final ProgramCommands programs;
     private final Optional<HistoryGate> history;
@@ -46,6 +48,7 @@ public final class DryRuns {
             ConsensusEngine engine,
             DivergenceMonitor divergence,
             MissingPrograms missing,
+            StateResumption resumption,
             DiskFullGuard disks,
             ProgramCommands programs,
             PeerDirectory peers,
@@ -54,6 +57,7 @@ public final class DryRuns {
         this.engine = engine;
         this.divergence = divergence;
         this.missing = missing;
+        this.resumption = resumption;
         this.disks = disks;
         this.programs = programs;
         this.history = history;
@@ -88,6 +92,10 @@ public final class DryRuns {
     }
 
     private CompletionStage<WriteReply> run(String program) {
+        Optional<String> suspended = resumption.obstacle();
+        if (suspended.isPresent()) {
+            throw KvFailure.answer(KvErrorCode.UNAVAILABLE, suspended.get(), false);
+        }
         Optional<String> waiting = missing.waiting();
         if (waiting.isPresent()) {
             throw KvFailure.answer(

@@ -10,14 +10,8 @@ import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.SessionCall;
-import io.quorate.kv.program.Programs;
 import io.quorate.kv.state.RestoredState;
-import io.quorate.kv.state.VersionedStore;
-import io.quorate.testkit.kv.ProgramDriver;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -27,20 +21,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class SuspendedDatabaseTest {
 
-    private static VersionedStore suspendedStore() throws IOException {
-        ProgramDriver driver = new ProgramDriver(Programs.of());
-        driver.pass(Duration.ZERO);
-        ProgramDriver.Backup backup = driver.backUp();
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        RestoredState.write(
-                backup.position(), new ByteArrayInputStream(backup.state().toByteArray()), out);
-        driver.store().restore(backup.position(), new ByteArrayInputStream(out.toByteArray()));
-        return driver.store();
-    }
-
     @Test
     void clientsAreToldToRetryAndSeeNoVersionUntilTheStateIsResumed() throws IOException {
-        try (StandaloneStore node = StandaloneStore.of(suspendedStore(), KvLimits.DEFAULT)) {
+        try (StandaloneStore node = StandaloneStore.of(SuspendedStore.create(), KvLimits.DEFAULT)) {
             node.engine().start();
             ReplicatedDatabase database = node.database();
             for (CompletionStage<?> early :

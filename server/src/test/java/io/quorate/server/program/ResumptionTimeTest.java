@@ -40,12 +40,31 @@ class ResumptionTimeTest {
 
     @ParameterizedTest
     @ValueSource(longs = {OWN - 3_600_000, OWN + 3_600_000})
-    void withoutAThirdClockTheLaterOfTwoCounts(long other) {
+    void twoClocksThatDisagreeWaitUntilOneIsSetRight(long other) {
         readings.record(NodeId.of(2), other);
+        assertThat(time.millis(3)).isEmpty();
+        clock.advance(100 * ResumptionTime.PATIENCE_MILLIS);
+        assertThat(time.millis(3)).isEmpty();
+
+        readings.record(NodeId.of(2), clock.wallMillis());
+
+        assertThat(time.millis(3)).hasValue(clock.wallMillis());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {OWN - 3_600_000, OWN + 3_600_000})
+    void withoutAThirdMemberTheLaterOfTwoClocksCounts(long other) {
+        readings.record(NodeId.of(2), other);
+
+        assertThat(time.millis(2)).hasValue(Math.max(OWN, other));
+    }
+
+    @Test
+    void aLeaderThatHearsOfNoClockTakesItsOwnInTheEnd() {
         assertThat(time.millis(3)).isEmpty();
 
         clock.advance(ResumptionTime.PATIENCE_MILLIS);
 
-        assertThat(time.millis(3)).hasValue(Math.max(OWN, other) + ResumptionTime.PATIENCE_MILLIS);
+        assertThat(time.millis(3)).hasValue(clock.wallMillis());
     }
 }
