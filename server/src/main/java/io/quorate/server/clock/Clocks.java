@@ -282,11 +282,20 @@ public final class Clocks implements NodeService, StatusPart {
         if (!status.leading() && status.leader().isPresent()) {
             return comparedMillis();
         }
-        if (!hasTakenOver(status)) {
-            return store.timeMillis();
-        }
+        return hasTakenOver(status) ? trustedMillis(isBlind(status)) : store.timeMillis();
+    }
+
+    /**
+     * The group's time as reads see it. It advances also without a leader, but never by this node's
+     * wall clock alone while others count.
+     */
+    public long readMillis() {
+        return trustedMillis(!readings.knowsOthers() && isBlind(engine.status()));
+    }
+
+    private long trustedMillis(boolean isBlind) {
         TimeOffset offset = offset();
-        return isBlind(status) ? withinHold(continuedMillis()) : groupMillis(offset);
+        return isBlind ? withinHold(continuedMillis()) : groupMillis(offset);
     }
 
     /** Whether this node knows only its own clock, although that is not the only one to count. */

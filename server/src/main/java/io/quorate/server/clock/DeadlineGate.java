@@ -4,7 +4,6 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.kv.DatabaseService;
 import io.quorate.server.kv.WriteGate;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.RecurringTask;
@@ -49,7 +48,6 @@ public final class DeadlineGate implements WriteGate, NodeService {
     private final ConsensusEngine engine;
     private final Clocks clocks;
     private final TimeCorrection correction;
-    private final DatabaseService clientCalls;
     private final Scheduler scheduler;
     private final RecurringTask releases;
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
@@ -60,20 +58,13 @@ public final class DeadlineGate implements WriteGate, NodeService {
             ConsensusEngine engine,
             Clocks clocks,
             TimeCorrection correction,
-            DatabaseService clientCalls,
             Scheduler scheduler) {
         this.timeout = config.engineLimits().proposalTimeout();
         this.engine = engine;
         this.clocks = clocks;
         this.correction = correction;
-        this.clientCalls = clientCalls;
         this.scheduler = scheduler;
         this.releases = new RecurringTask(scheduler, PAUSE_MILLIS, this::release);
-    }
-
-    @Override
-    public void start() {
-        clientCalls.guardWith(this);
     }
 
     @Override

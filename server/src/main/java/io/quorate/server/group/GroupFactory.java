@@ -25,6 +25,7 @@ import io.quorate.server.kv.DatabaseService;
 import io.quorate.server.kv.FaultyDatabase;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.kv.Watches;
+import io.quorate.server.kv.WriteGate;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Standalone;
 import io.quorate.server.peer.Features;
@@ -126,6 +127,7 @@ final class GroupFactory {
                 readers.forQueries(),
                 readers.forWatches(),
                 clocks::commandMillis,
+                clocks::readMillis,
                 bytes -> peers.unableToReceive(bytes, engine.status().membership()));
     }
 
@@ -142,7 +144,7 @@ final class GroupFactory {
 
     @Singleton
     DatabaseService databaseService(
-            KvDatabase database, Watches watches, ProgramCommands programs) {
-        return new DatabaseService(database, watches, programs::of);
+            KvDatabase database, Watches watches, ProgramCommands programs, WriteGate gate) {
+        return new DatabaseService(database, watches, programs::of, gate);
     }
 }

@@ -31,13 +31,10 @@ import io.quorate.kv.v1.ReadVersionRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the calls that read or write data, over every client protocol: limits, sessions,
@@ -50,30 +47,23 @@ public final class DatabaseService {
     private final KvDatabase database;
     private final Watches watches;
     private final Function<ProgramCall, CompletionStage<KvCommand.Run>> programs;
-    private volatile @Nullable WriteGate gate;
+    private final WriteGate gate;
 
     /**
      * Creates the handlers.
      *
      * @param programs creates the command for the call of a program, or refuses the call
+     * @param gate is passed by the writes that may set a deadline
      */
     public DatabaseService(
             KvDatabase database,
             Watches watches,
-            Function<ProgramCall, CompletionStage<KvCommand.Run>> programs) {
+            Function<ProgramCall, CompletionStage<KvCommand.Run>> programs,
+            WriteGate gate) {
         this.database = database;
         this.watches = watches;
         this.programs = programs;
-    }
-
-    /** Makes the writes that may set a deadline pass this gate. */
-    public void guardWith(WriteGate writeGate) {
-        gate = writeGate;
-    }
-
-    private <T> CompletionStage<T> gated(Supplier<CompletionStage<T>> proposal) {
-        return Objects.requireNonNull(gate, "a write arrived before the node has started")
-                .pass(proposal);
+        this.gate = gate;
     }
 
     /** Registers the handlers. */
@@ -121,7 +111,7 @@ public final class DatabaseService {
         boolean setsDeadline = session.isPresent() || action instanceof KvCommand.OpenSession;
         CompletionStage<Long> done =
                 setsDeadline
-                        ? gated(() -> database.execute(action, session))
+                        ? gate.pass(() -> database.execute(action, session))
                         : database.execute(action, session);
         return done.thenApply(version -> WriteReply.newBuilder().setVersion(version).build());
     }
@@ -129,7 +119,7 @@ public final class DatabaseService {
     private CompletionStage<WriteReply> programCall(
             ProgramCall call, Optional<SessionCall> session) {
         return programs.apply(call)
-                .thenCompose(run -> gated(() -> database.run(run, session)))
+                .thenCompose(run -> gate.pass(() -> database.run(run, session)))
                 .thenApply(
                         done ->
                                 WriteReply.newBuilder()

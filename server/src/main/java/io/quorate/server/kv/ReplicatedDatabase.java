@@ -69,10 +69,19 @@ public final class ReplicatedDatabase implements KvDatabase {
             Executor readers,
             Executor watchers,
             LongSupplier clockMillis) {
-        this(engine, store, limits, readers, watchers, clockMillis, bytes -> Optional.empty());
+        this(
+                engine,
+                store,
+                limits,
+                readers,
+                watchers,
+                clockMillis,
+                clockMillis,
+                bytes -> Optional.empty());
     }
 
     /**
+     * @param readMillis returns the time with which reads compare deadlines
      * @param unableToReceive finds a member that cannot receive a payload of the given size
      */
     public ReplicatedDatabase(
@@ -82,12 +91,13 @@ public final class ReplicatedDatabase implements KvDatabase {
             Executor readers,
             Executor watchers,
             LongSupplier clockMillis,
+            LongSupplier readMillis,
             IntFunction<Optional<NodeId>> unableToReceive) {
         this.engine = engine;
         this.leadership = new Leadership(engine);
         this.store = store;
         this.check = new CommandCheck(limits, unableToReceive);
-        this.reads = new ExpiryReads(store, limits, clockMillis);
+        this.reads = new ExpiryReads(store, limits, readMillis);
         this.readers = readers;
         this.linearizable = new SharedReads(() -> engine.read(ReadMode.LINEARIZABLE), readers);
         this.watchers = watchers;

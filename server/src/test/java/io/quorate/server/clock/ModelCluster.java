@@ -33,6 +33,7 @@ final class ModelCluster {
     static final long START = 1_800_000_000_000L;
     static final String PROGRAM = "idle";
 
+    /** Changes nothing, and replies with its time. */
     private record Idle() implements KvProgram {
         @Override
         public String name() {
@@ -46,7 +47,7 @@ final class ModelCluster {
 
         @Override
         public Bytes run(ProgramContext context, List<Bytes> arguments) {
-            return Bytes.EMPTY;
+            return Bytes.utf8(Long.toString(context.timeMillis()));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.server.clock;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
@@ -15,6 +17,7 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.Transport;
 import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.WriteReply;
@@ -53,6 +56,7 @@ final class ModelNode implements Scheduler {
     final Clocks clocks;
 
     private final ModelCluster cluster;
+    private final ReplicatedDatabase database;
     private final VersionedStore store;
     private final long boot;
     private final MethodTable calls = new MethodTable(new Failures(member -> ""));
@@ -70,26 +74,28 @@ final class ModelNode implements Scheduler {
         PeerDirectory peers = new PeerDirectory(id, features, wire, this);
         MemberPrograms members = new MemberPrograms(peers, store);
         this.clocks = new Clocks(id, engine, store, peers, this);
-        ReplicatedDatabase database =
+        this.database =
                 new ReplicatedDatabase(
                         engine,
                         store,
                         config.kvLimits(),
                         Runnable::run,
                         Runnable::run,
-                        clocks::commandMillis);
+                        clocks::commandMillis,
+                        clocks::readMillis,
+                        bytes -> Optional.empty());
         ProgramCommands programs = new ProgramCommands(config, engine, members, clocks, this);
-        DatabaseService service = new DatabaseService(database, null, programs::of);
-        service.addTo(calls);
         TimeCorrection correction =
                 new TimeCorrection(config, engine, store, database, clocks, peers, wire, this);
+        DeadlineGate gate = new DeadlineGate(config, engine, clocks, correction, this);
+        new DatabaseService(database, null, programs::of, gate).addTo(calls);
         PeerConnections noClientPorts = new PeerConnections(null, Runnable::run, this::nanoTime);
         LegacyExchange legacy =
                 new LegacyExchange(config, wire, engine, peers, noClientPorts, this);
         List.of(
                         clocks,
                         correction,
-                        new DeadlineGate(config, engine, clocks, correction, service, this),
+                        gate,
                         new PeerExchange(config, wire, peers, legacy, List.of(), this),
                         new StateUpgrade(config, engine, store, database, peers, this),
                         new KeyExpiry(engine, store, database, members, clocks, this))
@@ -99,6 +105,13 @@ final class ModelNode implements Scheduler {
 
     CompletableFuture<WriteReply> write(WriteRequest.Builder request) {
         return calls.call(KvMethod.WRITE, request.build()).toCompletableFuture();
+    }
+
+    /** The time that a linearizable query sees. */
+    CompletableFuture<Long> queryMillis() {
+        return database.query(ProgramCall.of(ModelCluster.PROGRAM), ReadMode.LINEARIZABLE)
+                .thenApply(reply -> Long.valueOf(new String(reply.toByteArray(), UTF_8)))
+                .toCompletableFuture();
     }
 
     private void applyLog() {

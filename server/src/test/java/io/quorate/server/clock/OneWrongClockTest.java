@@ -204,6 +204,35 @@ class OneWrongClockTest {
         assertThat(timeErrorMillis()).isBetween(-100L, 100L);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, YEAR})
+    void firstReadOfANewLeaderSeesTheOutageButNoWrongClock(long error) {
+        begin(3, error, programCall());
+        cluster.stop(1, 2, 3);
+        pass(30_000);
+        cluster.start(1, 2);
+        pass(2_000);
+        cluster.elect(1);
+
+        CompletableFuture<Long> seen = cluster.leader().orElseThrow().queryMillis();
+        pass(100);
+
+        assertThat(cluster.trueMillis() - seen.getNow(0L)).isBetween(0L, 200L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, YEAR})
+    void readsOfANodeThatRunsAloneSeeTimePassButNotItsClock(long error) {
+        begin(3, error);
+        cluster.stop(1, 2, 3);
+        cluster.start(1);
+        pass(30_000);
+
+        long seen = cluster.connected(1).orElseThrow().clocks.readMillis();
+
+        assertThat(cluster.trueMillis() - seen).isBetween(0L, 2_000L);
+    }
+
     private void begin(int size, long errorOfFirstClock) {
         begin(size, errorOfFirstClock, expiringPut(1));
     }

@@ -18,7 +18,6 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
 import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.disk.DiskFullGuard;
-import io.quorate.server.kv.DatabaseService;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
@@ -92,7 +91,9 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
                         config.kvLimits(),
                         Runnable::run,
                         Runnable::run,
-                        clocks::commandMillis);
+                        clocks::commandMillis,
+                        clocks::readMillis,
+                        bytes -> Optional.empty());
         programs = new ProgramCommands(config, engine, members, clocks, this);
         DiskFullGuard disk =
                 new DiskFullGuard(engine, database, () -> world.isDiskFull(self), peers, this);
@@ -115,8 +116,7 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
         correction =
                 new TimeCorrection(
                         config, engine, store, database, clocks, peers, host.transport(), this);
-        DatabaseService calls = new DatabaseService(database, null, programs::of);
-        gate = new DeadlineGate(config, engine, clocks, correction, calls, this);
+        gate = new DeadlineGate(config, engine, clocks, correction, this);
         List.of(
                         clocks,
                         disk,
