@@ -61,8 +61,9 @@ final class BlindSpots {
     /** Whether a boot, which may have ended, was or is the rightful one of its node. */
     private static boolean isCurrent(NodeProcess process, Lineage in) {
         return process.folder().isCurrent(process.id(), in)
-                || in.latestBoots(process.id()).stream()
-                        .allMatch(latest -> latest.continues(process.boot()));
+                || (process.isDead()
+                        && in.latestBoots(process.id()).stream()
+                                .allMatch(latest -> latest.continues(process.boot())));
     }
 
     /** Whether a node has stored a boot of the sender's ID that the sender's folder never had. */

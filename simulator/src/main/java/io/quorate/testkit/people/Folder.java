@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** What the simulator knows about a data folder, and the node that runs on it does not. */
 final class Folder {
 
-    private final Lineage lineage;
+    private Lineage lineage;
     private final Set<Integer> boots = new TreeSet<>();
 
     /** The boots that were still running when this folder was copied from theirs. */
@@ -78,6 +78,15 @@ final class Folder {
 
     Lineage lineage() {
         return lineage.current();
+    }
+
+    /** Parts the folder from its copies, which may have joined a history, when it founds alone. */
+    void beginOwnLineage() {
+        lineage = Lineage.empty();
+    }
+
+    boolean isCopyOfRunningNode() {
+        return !cutShort.isEmpty();
     }
 
     boolean isReplacement() {

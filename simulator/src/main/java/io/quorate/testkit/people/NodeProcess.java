@@ -134,7 +134,11 @@ final class NodeProcess extends ComputerProcess {
                         config.rule(),
                         problem -> node.log(problem.description()));
         HistoryStore store = HistoryStore.ofGroup(id(), storage, Set.of(), software.isServer());
+        boolean wasEmpty = store.isEmpty();
         HistoryGate gate = HistoryGate.open(setup, store, transport(), newLanes());
+        if (wasEmpty && !store.isEmpty()) {
+            folder.beginOwnLineage();
+        }
         ConsensusEngine engine = software.engine(this, config, gate, storage);
         engine.addListener(this::onEvent);
         engine.start();

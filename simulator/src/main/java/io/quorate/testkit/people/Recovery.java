@@ -3,6 +3,7 @@ package io.quorate.testkit.people;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
 import io.quorate.testkit.sim.Fleet;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,9 @@ record Recovery(PeopleWorld world, Site site) {
         if (world.software().isServer()) {
             replaceLostNode(lineage);
         }
-        addNode(lineage);
+        if (canEstablishNewNode(lineage)) {
+            addNode(lineage);
+        }
         awaitService(lineage);
     }
 
@@ -69,6 +72,7 @@ record Recovery(PeopleWorld world, Site site) {
         return node.isIntact()
                 && folder.lineage().isUnused()
                 && !folder.isReplacement()
+                && !folder.isCopyOfRunningNode()
                 && !world.software().hasHistory(node);
     }
 
@@ -106,6 +110,14 @@ record Recovery(PeopleWorld world, Site site) {
                                 await(
                                         node + " is replaced",
                                         Procedure.replace(world, node, lineage)::isDone));
+    }
+
+    /** A new storage waits for a majority of its list, in which learners count too. */
+    private boolean canEstablishNewNode(Lineage lineage) {
+        List<NodeId> intact = site.nodesOf(lineage).stream().map(Node::id).toList();
+        List<Member> members = site.members();
+        return 2 * members.stream().map(Member::id).filter(intact::contains).count()
+                >= members.size();
     }
 
     private void addNode(Lineage lineage) {
