@@ -136,6 +136,7 @@ final class Bootstrap {
         store.save(store.record().warned());
         for (Hello hello : answers) {
             if (hasLostData(historyOf(hello))) {
+                store.save(store.record().withDataLostIn(historyOf(hello)));
                 throw amnesia(hello).asException();
             }
         }
@@ -169,7 +170,8 @@ final class Bootstrap {
     }
 
     private boolean hasLostData(History history) {
-        return !store.isReplacement() && history.knowsOtherwise(self);
+        boolean wasAccused = store.record().lostIn().filter(history::hasId).isPresent();
+        return !store.isReplacement() && (wasAccused || history.knowsOtherwise(self));
     }
 
     private boolean hasOtherBeginning(History history) {
@@ -182,7 +184,10 @@ final class Bootstrap {
         return new ConsensusError.Amnesia(
                 self.node(),
                 witness.from(),
-                "incarnation " + historyOf(witness).incarnationsOf(self.node()).get(0),
+                historyOf(witness).incarnationsOf(self.node()).stream()
+                        .findFirst()
+                        .map(known -> "incarnation " + known)
+                        .orElse("an earlier incarnation"),
                 "incarnation " + self.incarnation() + ", which is new");
     }
 

@@ -18,32 +18,42 @@ import java.util.function.IntFunction;
  * @param isWarned whether the node has heard of a history that it could not join. It may then have
  *     lost its data, or have a wrong list, so only all voters together may found with it
  * @param awaited the ID of the only history that the node may join, since it has a state of it
+ * @param lostIn the ID of a history that knows the node by another storage. Not every node of that
+ *     history need know so, and the one that does may be down at the next boot
  * @param lists the voters, and the members, of the latest memberships that the node has seen
  */
 record HistoryRecord(
         Optional<History> history,
         boolean isWarned,
         Optional<String> awaited,
+        Optional<String> lostIn,
         List<List<NodeId>> lists) {
 
     /** The key of the record, above those of generations and sessions. */
     static final int KEY = (1 << 30) + (3 << 16);
 
     private static final HistoryRecord NONE =
-            new HistoryRecord(Optional.empty(), false, Optional.empty(), List.of());
+            new HistoryRecord(
+                    Optional.empty(), false, Optional.empty(), Optional.empty(), List.of());
     private static final int VERSION = 1;
     private static final int LISTS_MAX = 64;
 
     HistoryRecord with(History newHistory) {
-        return new HistoryRecord(Optional.of(newHistory), false, Optional.empty(), lists);
+        return new HistoryRecord(
+                Optional.of(newHistory), false, Optional.empty(), Optional.empty(), lists);
     }
 
     HistoryRecord warned() {
-        return new HistoryRecord(history, true, awaited, lists);
+        return new HistoryRecord(history, true, awaited, lostIn, lists);
+    }
+
+    HistoryRecord withDataLostIn(History accuser) {
+        return new HistoryRecord(
+                history, isWarned, awaited, Optional.of(accuser.id().toString()), lists);
     }
 
     HistoryRecord awaiting(String id) {
-        return new HistoryRecord(history, isWarned, Optional.of(id), lists);
+        return new HistoryRecord(history, isWarned, Optional.of(id), lostIn, lists);
     }
 
     HistoryRecord withList(List<NodeId> list) {
@@ -54,7 +64,11 @@ record HistoryRecord(
         latest.add(list);
         int first = Math.max(0, latest.size() - LISTS_MAX);
         return new HistoryRecord(
-                history, isWarned, awaited, List.copyOf(latest.subList(first, latest.size())));
+                history,
+                isWarned,
+                awaited,
+                lostIn,
+                List.copyOf(latest.subList(first, latest.size())));
     }
 
     Bytes encode() {
@@ -67,6 +81,7 @@ record HistoryRecord(
                     }
                     out.writeBoolean(isWarned);
                     out.writeUTF(awaited.orElse(""));
+                    out.writeUTF(lostIn.orElse(""));
                     out.writeInt(lists.size());
                     for (List<NodeId> list : lists) {
                         Fields.nodes(out, list);
@@ -101,11 +116,16 @@ record HistoryRecord(
         Optional<History> history =
                 in.readBoolean() ? Optional.of(History.readFrom(in)) : Optional.empty();
         boolean isWarned = in.readBoolean();
-        Optional<String> awaited = Optional.of(in.readUTF()).filter(id -> !id.isEmpty());
+        Optional<String> awaited = readId(in);
+        Optional<String> lostIn = readId(in);
         List<List<NodeId>> lists = new ArrayList<>();
         for (int left = Fields.count(in); left > 0; left--) {
             lists.add(Fields.nodes(in));
         }
-        return new HistoryRecord(history, isWarned, awaited, List.copyOf(lists));
+        return new HistoryRecord(history, isWarned, awaited, lostIn, List.copyOf(lists));
+    }
+
+    private static Optional<String> readId(DataInputStream in) throws IOException {
+        return Optional.of(in.readUTF()).filter(id -> !id.isEmpty());
     }
 }

@@ -235,7 +235,7 @@ public final class HistoryStore {
             throw new ConsensusError.Invalid(
                             ("node %s is started with the setting %s, but its group began with %s;"
                                             + " put that back. It may be edited once this node has"
-                                            + " seen a change of the members, also one to the same")
+                                            + " seen a change of the members")
                                     .formatted(self.node(), settings, own.settings()))
                     .asException();
         }

@@ -127,6 +127,19 @@ class FoundingTest {
     }
 
     @Test
+    void aNodeRemembersThatItHasLostItsDataWhenTheWitnessIsGone() {
+        wipeALateFounderThatOnlyNodeOneKnows();
+        rig.start(MAJORITY, "a3");
+        rig.stop("a3");
+        rig.stop("a1");
+
+        rig.start(MAJORITY, "a3");
+
+        assertThat(rig.node("a3").failure).isInstanceOf(ConsensusError.Amnesia.class);
+        assertThat(rig.node("a3").id()).isEmpty();
+    }
+
+    @Test
     void aPassEndsWhenANodeLearnsOfAFounderThatItsPeerHasNotConfirmed() {
         wipeALateFounderThatOnlyNodeOneKnows();
         rig.cut.add("a1-a3");

@@ -24,7 +24,7 @@ class HistoryFormatsTest {
                     + "000171"
                     + "000000010000000100000000000000010000000000000002";
     private static final String RECORD =
-            "0101" + HISTORY + "00" + "000137" + "000000010000000100000001";
+            "0101" + HISTORY + "00" + "000137" + "000138" + "000000010000000100000001";
     private static final String HELLO_HEAD =
             "0000000100000000000000010000000000000002"
                     + "00000000000000030000000000000004"
@@ -53,7 +53,12 @@ class HistoryFormatsTest {
     @Test
     void theRecordIsStoredAsItWas() {
         HistoryRecord record =
-                new HistoryRecord(Optional.of(FOUNDED), false, Optional.of("7"), List.of(VOTERS));
+                new HistoryRecord(
+                        Optional.of(FOUNDED),
+                        false,
+                        Optional.of("7"),
+                        Optional.of("8"),
+                        List.of(VOTERS));
 
         assertThat(record.encode()).isEqualTo(bytes(RECORD));
         assertThat(read(bytes(RECORD))).isEqualTo(record);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.ConsensusException;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
@@ -186,10 +185,11 @@ class RepairTest {
             Files.delete(file(1, SEGMENT));
             Files.delete(file(1, "/note-0"));
 
-            assertThatThrownBy(() -> nodes.start(1))
-                    .isInstanceOfSatisfying(
-                            ConsensusException.class,
-                            e -> assertThat(e.error()).isInstanceOf(ConsensusError.Amnesia.class));
+            Node repaired = nodes.start(1);
+            nodes.start(2);
+
+            assertThat(repaired.stopped().toCompletableFuture().get().error())
+                    .isInstanceOf(ConsensusError.Amnesia.class);
         }
     }
 
