@@ -1,6 +1,7 @@
 package io.quorate.cli.command;
 
 import java.lang.reflect.AnnotatedElement;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,11 +20,17 @@ final class InheritedOptions {
     }
 
     static boolean isUnused(CommandSpec command, OptionSpec option) {
-        String name = ConnectionOptions.includes(option) ? Uses.CONNECTION : option.longestName();
         return option.inherited()
                 && declaration(command)
-                        .filter(uses -> !List.of(uses.value()).contains(name))
+                        .filter(uses -> Collections.disjoint(List.of(uses.value()), names(option)))
                         .isPresent();
+    }
+
+    /** The names by which {@link Uses} may list the option. */
+    static List<String> names(OptionSpec option) {
+        return ConnectionOptions.includes(option)
+                ? List.of(option.longestName(), Uses.CONNECTION)
+                : List.of(option.longestName());
     }
 
     /**

@@ -31,11 +31,7 @@ class InheritedOptionsTest {
             List<String> inherited =
                     command.options().stream()
                             .filter(OptionSpec::inherited)
-                            .map(
-                                    option ->
-                                            ConnectionOptions.includes(option)
-                                                    ? Uses.CONNECTION
-                                                    : option.longestName())
+                            .flatMap(option -> InheritedOptions.names(option).stream())
                             .toList();
             if (!inherited.isEmpty()) {
                 assertThat(InheritedOptions.declaration(command))
@@ -64,6 +60,9 @@ class InheritedOptionsTest {
         assertThat(Cli.run("cluster", "restore", "--help").out())
                 .doesNotContain("Connection options")
                 .containsPattern("(?s)without effect here:.* --endpoints");
+        assertThat(Cli.run("cluster", "found", "--help").out())
+                .containsPattern("(?s)without effect here:.* --endpoints")
+                .doesNotContainPattern("without effect here:[^.]*--dir");
         assertThat(Cli.run("kv", "get", "--help").out()).doesNotContain("without effect");
     }
 }
