@@ -3,7 +3,9 @@ package io.quorate.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
+import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.v1.StatusReply;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,9 +87,11 @@ class MixedSettingsTest {
                                 directory,
                                 3,
                                 "consensus.engine=paxos",
+                                "server.admin=local",
                                 "consensus.storage=wal",
                                 "storage.wal.segment_bytes=1MiB");
                 KvClient client = client(nodes, 1, "grpc")) {
+            changeTheMembers(nodes);
             restart(nodes, 3, List.of("consensus.paxos.quorum=simple:3,2"));
             TestNodes.await(
                     () ->
@@ -99,6 +104,22 @@ class MixedSettingsTest {
 
             TestNodes.await(() -> concerns(client).findAny().isEmpty());
         }
+    }
+
+    /** Until the first change, a founder does not start with another quorum. */
+    private static void changeTheMembers(TestNodes nodes) {
+        KvClientConfig config =
+                new KvClientConfig(
+                        List.of(nodes.address(1), nodes.address(2), nodes.address(3)),
+                        Duration.ofMinutes(1),
+                        true);
+        NodeId follower = new NodeId(nodes.follower());
+        try (KvAdmin admin = KvAdmin.create(config)) {
+            admin.demote(follower, OptionalLong.empty(), true);
+            admin.promote(follower, OptionalLong.empty());
+        }
+        long position = nodes.node(nodes.leader()).engineStatus().orElseThrow().applied();
+        TestNodes.await(() -> nodes.node(3).engineStatus().orElseThrow().applied() >= position);
     }
 
     private static Stream<String> concerns(KvClient client) {

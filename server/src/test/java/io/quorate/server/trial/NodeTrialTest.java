@@ -25,6 +25,7 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.history.HistoryStore;
 import io.quorate.server.node.NodeTrial;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.peer.NoTransport;
@@ -224,6 +225,7 @@ class NodeTrialTest {
                                                     EngineLimits.DEFAULT,
                                                     Settings.defaults(engines),
                                                     0))) {
+                        assertThat(HistoryStore.idIn(storage)).isPresent();
                         running.start();
                     }
                 });
