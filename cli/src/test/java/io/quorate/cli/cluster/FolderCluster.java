@@ -9,6 +9,7 @@ import io.quorate.cli.local.FolderMembers;
 import io.quorate.cli.local.Folders;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
+import io.quorate.server.history.FoundingFiles;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.TestNodes;
 import java.io.IOException;
@@ -63,6 +64,14 @@ final class FolderCluster implements AutoCloseable {
         for (int id : ids) {
             running.put(id, Node.start(config(id)));
         }
+    }
+
+    /** Starts nodes that may found a cluster without the others, and although one was founded. */
+    void found(int... ids) throws IOException {
+        for (int id : ids) {
+            new FoundingFiles(config(id)).request();
+        }
+        start(ids);
     }
 
     Node node(int id) {

@@ -71,7 +71,7 @@ class LostQuorumTest {
 
             Cli recovered = cluster.ok("cluster", "recover", "--yes", "--timeout", "1", "--json");
             assertThat(recovered.json()).containsEntry("newCluster", "c-r1");
-            cluster.start(2, 3);
+            cluster.found(2, 3);
             assertThat(cluster.ok("kv", "range", "a", "z").out())
                     .contains("before", "acknowledged", "last");
             assertThat(put(cluster, "new")).isGreaterThan(lost);
@@ -134,7 +134,7 @@ class LostQuorumTest {
             Cli recovered = cluster.ok("cluster", "recover", "--yes", "--timeout", "1");
 
             assertThat(recovered.err()).contains("is damaged; it and all later ones are left out");
-            cluster.start(2, 3);
+            cluster.found(2, 3);
             assertThat(cluster.ok("kv", "range", "a", "z").out())
                     .contains("before", "intact")
                     .doesNotContain("damaged", "later", "foreign");
@@ -155,7 +155,7 @@ class LostQuorumTest {
                     .contains("another history", "--node");
 
             cluster.ok("cluster", "recover", "--yes", "--timeout", "1", "--node", "1");
-            cluster.start(2, 3);
+            cluster.found(2, 3);
             assertThat(cluster.ok("kv", "range", "a", "z").out())
                     .contains("before")
                     .doesNotContain("foreign");
@@ -165,7 +165,7 @@ class LostQuorumTest {
     private static void writeAnotherHistory(FolderCluster cluster, int... nodes)
             throws IOException {
         cluster.wipe(2, 3);
-        cluster.start(nodes);
+        cluster.found(nodes);
         for (int i = 0; i < 5; i++) {
             cluster.ok("kv", "put", "foreign", "2");
         }
@@ -206,7 +206,7 @@ class LostQuorumTest {
 
             assertThat(cluster.ok("cluster", "recover").out()).contains("second");
             assertThat(cluster.folder().recoveryBackup()).doesNotExist();
-            cluster.start(2, 3);
+            cluster.found(2, 3);
             assertThat(cluster.ok("kv", "range", "a", "z").out())
                     .contains("before")
                     .doesNotContain("foreign");
