@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -154,14 +155,16 @@ class GroupIsolationTest {
         IntStream.range(0, 6).forEach(group -> cluster.add(group, "raft", 1, 2, 3));
         CompletableFuture<Void> gate = new CompletableFuture<>();
         CompletableFuture<Void> entered = new CompletableFuture<>();
+        Supplier<Void> query =
+                () -> {
+                    entered.complete(null);
+                    return gate.join();
+                };
 
+        // The caller's thread runs the query if the barrier completes at once.
         CompletionStage<Void> read =
-                cluster.replica(1, 0)
-                        .read(
-                                () -> {
-                                    entered.complete(null);
-                                    return gate.join();
-                                });
+                CompletableFuture.supplyAsync(() -> cluster.replica(1, 0).read(query))
+                        .thenCompose(stage -> stage);
 
         entered.join();
         IntStream.range(1, 6).forEach(group -> join(cluster.submit(1, group, "a")));
