@@ -94,9 +94,27 @@ public final class ProgramCalls {
                         });
     }
 
+    /** Runs a call that may write. It goes through the replicated log. */
+    public CompletionStage<ByteString> write(ProgramCall call) {
+        return write(new SingleWrite(call));
+    }
+
+    /** A write that is never abandoned. */
+    private record SingleWrite(ProgramCall call) implements BatchedWrite {
+        @Override
+        public boolean dropAbandoned() {
+            return false;
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return false;
+        }
+    }
+
     /**
-     * Runs a call that may write. It goes through the replicated log, and the reply is that for the
-     * requests that were not dropped. It fails once the write is abandoned.
+     * As {@link #write(ProgramCall)}, for a batch. The reply is that for the requests that were not
+     * dropped. It fails once the write is abandoned.
      */
     public CompletionStage<ByteString> write(BatchedWrite call) {
         if (session == NO_SESSION
