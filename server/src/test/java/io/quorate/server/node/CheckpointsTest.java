@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
@@ -241,12 +242,11 @@ class CheckpointsTest {
     }
 
     @Test
-    void theUpgradeWaitsForAMemberThatAgreedAndWentDown() throws IOException {
-        try (TestNodes nodes = start(3, "raft")) {
+    void theUpgradeWaitsForAMemberThatAgreedAndWentDown() throws Exception {
+        try (TestNodes nodes = ProgramsTest.withProgram(directory, () -> start(3, "raft"))) {
             try (KvClient client = KvClient.create(at(nodes, nodes.leader()))) {
                 // Succeeds only once the leader has heard all members.
-                client.put("default", Bytes.utf8("expiring"), Bytes.EMPTY, Duration.ofHours(1))
-                        .join();
+                client.call(ProgramCall.of("count")).join();
             }
             nodes.stop(nodes.follower());
             for (int round = 0; round < 5; round++) {

@@ -110,7 +110,8 @@ class ProgramsTest {
                 .setKey(ByteString.copyFromUtf8("key"))
                 .setTtlMillis(9);
         long timeout = TimeUnit.SECONDS.toNanos(30);
-        try (TestNodes nodes = withProgram(() -> TestNodes.standalone(directory, "memory"))) {
+        try (TestNodes nodes =
+                withProgram(directory, () -> TestNodes.standalone(directory, "memory"))) {
             KvConnection node =
                     KvProtocol.all()
                             .named(protocol)
@@ -134,6 +135,7 @@ class ProgramsTest {
     void aMemberWithoutTheProgramIsNamedAndWaitsAndGoesOn() throws Exception {
         try (TestNodes nodes =
                         withProgram(
+                                directory,
                                 () ->
                                         TestNodes.replicated(
                                                 directory,
@@ -165,7 +167,7 @@ class ProgramsTest {
             assertThat(nodes.node(lacking).stopped().toCompletableFuture()).isNotDone();
 
             nodes.stop(lacking);
-            withProgram(() -> nodes.start(lacking));
+            withProgram(directory, () -> nodes.start(lacking));
             await(() -> errorOf(client, COUNT).isEmpty());
             assertThat(client.now().call(COUNT).toUtf8()).isEqualTo("4");
             await(
@@ -184,6 +186,7 @@ class ProgramsTest {
         ProgramCall heavy = ProgramCall.of("count", "0", "heavy");
         try (TestNodes nodes =
                         withProgram(
+                                directory,
                                 () ->
                                         TestNodes.replicated(
                                                 directory, 1, "kv.allow_downgrade=true"));
@@ -192,6 +195,7 @@ class ProgramsTest {
         }
         try (TestNodes nodes =
                         withProgram(
+                                directory,
                                 () ->
                                         TestNodes.standalone(
                                                 Files.createDirectory(directory.resolve("limited")),
@@ -205,7 +209,8 @@ class ProgramsTest {
 
     @Test
     void aRefusalAfterALostReplyIsDefinite() throws Exception {
-        try (TestNodes nodes = withProgram(() -> TestNodes.standalone(directory, "memory"));
+        try (TestNodes nodes =
+                        withProgram(directory, () -> TestNodes.standalone(directory, "memory"));
                 LosingRelay relay =
                         new LosingRelay(nodes.address(1), WriteRequest::hasProgramCall);
                 KvClient client =
@@ -253,7 +258,7 @@ class ProgramsTest {
     }
 
     /** Starts nodes whose class path names {@link Count}. */
-    private <T> T withProgram(Callable<T> start) throws Exception {
+    static <T> T withProgram(Path directory, Callable<T> start) throws Exception {
         Path plugin = directory.resolve("plugin");
         Path services = Files.createDirectories(plugin.resolve("META-INF/services"));
         Files.writeString(services.resolve(KvProgram.class.getName()), Count.class.getName());
