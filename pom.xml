@@ -43,6 +43,7 @@
     <module>consensus-mock</module>
     <module>consensus-raft</module>
     <module>consensus-paxos</module>
+    <module>admin-protocol</module>
     <module>kv-protocol</module>
     <module>kv-client</module>
     <module>simulator</module>
@@ -60,6 +61,7 @@
     <module>kv-rocksdb</module>
     <module>process</module>
     <module>consensus-micrometer</module>
+    <module>consensus-admin</module>
     <module>spring-boot-starter</module>
     <module>bench</module>
     <module>server</module>
@@ -164,6 +166,16 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>consensus-micrometer</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-admin</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>admin-protocol</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>

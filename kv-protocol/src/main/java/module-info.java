@@ -1,16 +1,14 @@
 /** The protocol between clients and nodes of the key-value server, independent of the network. */
 module io.quorate.kv.protocol {
+    requires transitive io.quorate.admin.protocol;
     requires transitive io.quorate.api;
     requires transitive io.quorate.kv;
     requires transitive com.google.protobuf;
     requires static transitive org.jspecify;
 
-    exports io.quorate.admin.v1;
-    exports io.quorate.kv.health;
     exports io.quorate.kv.migration;
     exports io.quorate.kv.protocol;
     exports io.quorate.kv.protocol.batch;
-    exports io.quorate.kv.v1;
 
     uses io.quorate.kv.migration.MigrationProvider;
     uses io.quorate.kv.protocol.KvFrontEndProvider;
