@@ -1,15 +1,14 @@
 package io.quorate.cli;
 
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.SavedText;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.tls.SecretFiles;
-import io.quorate.kv.protocol.KvRole;
-import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +44,7 @@ final class TokenCommand extends BaseCommand {
             name = "new",
             mixinStandardHelpOptions = true,
             description = {
-                "Creates a token, and its line for the users file of a node (server.users).",
+                "Creates a token, and its line for the users file of a server or an admin port.",
                 "The token is shown only once. The line does not reveal it."
             },
             footer = {
@@ -59,7 +58,7 @@ final class TokenCommand extends BaseCommand {
                             required = true,
                             paramLabel = "ROLE",
                             description = "One of: ${COMPLETION-CANDIDATES}.")
-                    KvRole role,
+                    Role role,
             @Option(
                             names = "--days",
                             paramLabel = "N",
@@ -79,18 +78,18 @@ final class TokenCommand extends BaseCommand {
                     @Nullable Path tokenFile,
             @Option(names = "--json", description = "Prints one JSON object.") boolean json)
             throws IOException {
-        KvToken token = UsageException.ifInvalid(() -> TokenText.make(name));
+        String token = UsageException.ifInvalid(() -> TokenText.make(name));
         String line = UsersText.line(token, role, until(days));
         if (users != null) {
             checkPath(users);
         }
         if (tokenFile != null) {
-            SecretFiles.write(tokenFile, token.secret() + System.lineSeparator());
+            SecretFiles.write(tokenFile, token + System.lineSeparator());
         }
         if (users != null) {
             append(users, line);
         }
-        print(tokenFile == null ? token.secret() : null, users == null ? line : null, json);
+        print(tokenFile == null ? token : null, users == null ? line : null, json);
         return ExitCode.DONE;
     }
 

@@ -3,8 +3,8 @@ package io.quorate.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.access.UsersText;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.UsersText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

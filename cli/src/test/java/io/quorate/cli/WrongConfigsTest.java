@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.server.access.TokenText;
+import io.quorate.admin.access.TokenText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,7 +179,7 @@ class WrongConfigsTest {
 
     @Test
     void aTokenInTheWrongPlaceIsNotRepeated() throws IOException {
-        String token = TokenText.make("alice").secret();
+        String token = TokenText.make("alice");
         Path file = directory.resolve("quorate.toml");
         Files.writeString(file, THREE + "[server]\nnode_token_file = \"" + token + "\"\n");
         for (String command : List.of("check", "show")) {

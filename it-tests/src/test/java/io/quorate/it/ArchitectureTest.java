@@ -144,6 +144,7 @@ class ArchitectureTest {
                                 "io.quorate.kv.protocol..",
                                 "io.quorate.kv.v1..",
                                 "io.quorate.admin.v1..",
+                                "io.quorate.admin.wire",
                                 "io.quorate.kv.program",
                                 "io.quorate.kv",
                                 "io.quorate.api.."))
@@ -184,6 +185,22 @@ class ArchitectureTest {
                 .ignoreDependency(
                         resideInAnyPackage("io.quorate.kv.etcd", "io.quorate.kv.etcd.json"),
                         resideInAPackage("io.quorate.kv.grpc"))
+                .check(quorate);
+    }
+
+    @Test
+    void adminPortKnowsNoKeys() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.quorate.admin..")
+                .should()
+                .dependOnClassesThat(
+                        oursOutside(
+                                "io.quorate.admin..",
+                                "io.quorate.api..",
+                                "io.quorate.runtime..",
+                                "io.quorate.kv.health",
+                                "io.quorate.kv.v1"))
                 .check(quorate);
     }
 
@@ -287,6 +304,7 @@ class ArchitectureTest {
         onlyIn("org.apache.thrift..", "io.quorate.transport.thrift..", "io.quorate.kv.thrift..");
         onlyIn(
                 "io.netty..",
+                "io.quorate.admin.port",
                 "io.quorate.transport.grpc..",
                 "io.quorate.kv.etcd",
                 "io.quorate.kv.etcd.json",
@@ -296,6 +314,7 @@ class ArchitectureTest {
                 "io.quorate.bench.transport..");
         onlyIn(
                 "io.grpc..",
+                "io.quorate.admin.port",
                 "io.quorate.transport.grpc..",
                 "io.quorate.kv.etcd",
                 "io.quorate.kv.etcd.migrate",

@@ -3,6 +3,9 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.client.KvClient;
@@ -13,11 +16,8 @@ import io.quorate.kv.migration.MigrationProvider;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.MigrationTarget;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
 import java.net.URI;
@@ -208,11 +208,11 @@ class EtcdMigrationTest {
         CertificateAuthority authority = new CertificateAuthority("test");
         Path trust = authority.writeTo(directory.resolve("ca.crt"));
         CertificateAuthority.Issued own = authority.issueForHost(directory, "node", "localhost");
-        KvToken token = TokenText.make("root");
+        KvToken token = KvToken.of(TokenText.make("root"));
         Path users =
                 Files.write(
                         directory.resolve("users"),
-                        List.of(UsersText.line(token, KvRole.WRITE, Optional.empty())));
+                        List.of(UsersText.line(token.secret(), Role.WRITE, Optional.empty())));
         source =
                 new EtcdCluster(
                         directory.resolve("source"),

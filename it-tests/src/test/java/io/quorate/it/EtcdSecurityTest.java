@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.it.EtcdClient.Replies;
 import io.quorate.kv.etcd.v3.AuthStatusRequest;
 import io.quorate.kv.etcd.v3.AuthStatusResponse;
@@ -16,11 +19,8 @@ import io.quorate.kv.etcd.v3.RequestOp;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import io.quorate.kv.etcd.v3.TxnResponse;
 import io.quorate.kv.etcd.v3.WatchResponse;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
 import java.net.URI;
@@ -46,7 +46,7 @@ class EtcdSecurityTest {
     @TempDir private Path directory;
 
     private final CertificateAuthority authority = new CertificateAuthority("test");
-    private final KvToken writer = TokenText.make("writer");
+    private final KvToken writer = KvToken.of(TokenText.make("writer"));
     private Path trust;
     private Path users;
 
@@ -57,7 +57,7 @@ class EtcdSecurityTest {
                 Files.write(
                         directory.resolve("users"),
                         List.of(
-                                UsersText.line(writer, KvRole.WRITE, Optional.empty()),
+                                UsersText.line(writer.secret(), Role.WRITE, Optional.empty()),
                                 "reader read uri app://reader"));
         Stream<String> sets =
                 Stream.of(
@@ -106,11 +106,11 @@ class EtcdSecurityTest {
             Replies<WatchResponse> watch = known.watch("a", 0);
             watch.next();
 
-            KvToken other = TokenText.make("other");
+            KvToken other = KvToken.of(TokenText.make("other"));
             Files.move(
                     Files.write(
                             directory.resolve("new"),
-                            List.of(UsersText.line(other, KvRole.WRITE, Optional.empty()))),
+                            List.of(UsersText.line(other.secret(), Role.WRITE, Optional.empty()))),
                     users,
                     StandardCopyOption.REPLACE_EXISTING);
             EtcdClient successor = nobody.with("authorization", "Bearer " + other.secret());

@@ -7,13 +7,13 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.cluster.RedisClusterClient;
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.HostPort;
 import io.quorate.cli.local.LocalClusterConfig;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import io.quorate.server.node.Node;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
@@ -257,12 +257,12 @@ class RespClientsTest {
         Path trust = authority.writeTo(directory.resolve("ca.crt"));
         CertificateAuthority.Issued own = authority.issueForHost(directory, "node", "localhost");
         CertificateAuthority.Issued reader = authority.issue(directory, "reader", "app://reader");
-        KvToken token = TokenText.make("writer");
+        KvToken token = KvToken.of(TokenText.make("writer"));
         Path users =
                 Files.write(
                         directory.resolve("users"),
                         List.of(
-                                UsersText.line(token, KvRole.WRITE, Optional.empty()),
+                                UsersText.line(token.secret(), Role.WRITE, Optional.empty()),
                                 "reader read uri app://reader"));
         start(
                 "raft",

@@ -1,11 +1,11 @@
 package io.quorate.cli.local;
 
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.tls.SecretFiles;
 import io.quorate.kv.protocol.KvRole;
-import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +23,10 @@ final class NewUsers {
         Folders.recreate(folder.tokens());
         StringBuilder text = new StringBuilder(header(folder, cluster));
         for (KvRole role : List.of(KvRole.ADMIN, KvRole.WRITE, KvRole.READ)) {
-            KvToken token = TokenText.make(role.word());
-            SecretFiles.write(folder.token(role), token.secret() + "\n");
-            text.append(UsersText.line(token, role, Optional.empty())).append('\n');
+            String token = TokenText.make(role.word());
+            SecretFiles.write(folder.token(role), token + "\n");
+            text.append(UsersText.line(token, Role.valueOf(role.name()), Optional.empty()))
+                    .append('\n');
         }
         DurableFiles.write(folder.users(), text.toString());
     }

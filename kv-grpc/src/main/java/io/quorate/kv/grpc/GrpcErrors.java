@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.quorate.admin.wire.ErrorCode;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
@@ -42,37 +43,22 @@ final class GrpcErrors {
     }
 
     private static Status.Code code(String code) {
-        switch (code) {
-            case KvErrorCode.CONFLICT:
-            case KvErrorCode.TOO_OLD:
-                return Status.Code.ABORTED;
-            case KvErrorCode.NOT_LEADER:
-            case KvErrorCode.VERSION_AHEAD:
-            case KvErrorCode.SESSION_EXPIRED:
-            case KvErrorCode.SEQUENCE_ERROR:
-            case KvErrorCode.PROGRAM_MISSING:
-                return Status.Code.FAILED_PRECONDITION;
-            case KvErrorCode.OVERLOADED:
-            case KvErrorCode.DISK_FULL:
-                return Status.Code.RESOURCE_EXHAUSTED;
-            case KvErrorCode.TIMEOUT:
-            case KvErrorCode.NO_QUORUM:
-            case KvErrorCode.UNAVAILABLE:
-                return Status.Code.UNAVAILABLE;
-            case KvErrorCode.INVALID_UNSUPPORTED:
-                return Status.Code.UNIMPLEMENTED;
-            case KvErrorCode.UNAUTHENTICATED:
-                return Status.Code.UNAUTHENTICATED;
-            case KvErrorCode.PERMISSION_DENIED:
-            case KvErrorCode.ADMIN_CLOSED:
-                return Status.Code.PERMISSION_DENIED;
-            case KvErrorCode.INTERNAL:
-                return Status.Code.INTERNAL;
-            default:
-                return code.startsWith(KvErrorCode.INVALID)
-                        ? Status.Code.INVALID_ARGUMENT
-                        : Status.Code.UNKNOWN;
+        Optional<ErrorCode> general = ErrorCode.find(code);
+        if (general.isPresent()) {
+            return Status.Code.valueOf(general.get().grpcStatus());
         }
+        return switch (code) {
+            case KvErrorCode.CONFLICT, KvErrorCode.TOO_OLD -> Status.Code.ABORTED;
+            case KvErrorCode.VERSION_AHEAD,
+                    KvErrorCode.SESSION_EXPIRED,
+                    KvErrorCode.SEQUENCE_ERROR,
+                    KvErrorCode.PROGRAM_MISSING ->
+                    Status.Code.FAILED_PRECONDITION;
+            default ->
+                    code.startsWith(KvErrorCode.INVALID)
+                            ? Status.Code.INVALID_ARGUMENT
+                            : Status.Code.UNKNOWN;
+        };
     }
 
     /**

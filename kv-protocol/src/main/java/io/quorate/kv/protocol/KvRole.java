@@ -1,6 +1,6 @@
 package io.quorate.kv.protocol;
 
-import java.util.Locale;
+import io.quorate.admin.wire.Role;
 
 /**
  * The permissions of a caller, if callers must authenticate. Each role includes the roles before
@@ -20,11 +20,15 @@ public enum KvRole {
 
     /** Whether a caller with this role may make calls that need {@code needed}. */
     public boolean includes(KvRole needed) {
-        return compareTo(needed) >= 0;
+        return role().includes(needed.role());
     }
 
     /** The role's name in configuration files, such as {@code read}. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return role().word();
+    }
+
+    private Role role() {
+        return Role.valueOf(name());
     }
 }

@@ -1,15 +1,14 @@
 package io.quorate.kv.protocol;
 
-import io.quorate.api.CertificateValidity;
+import io.quorate.admin.wire.TlsContent;
+import io.quorate.admin.wire.TlsFiles;
 import io.quorate.api.HostPort;
 import io.quorate.api.PemFiles;
 import io.quorate.api.support.Reloadable;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -17,9 +16,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 
 /**
- * The files for TLS between clients and nodes, and the one place that builds TLS contexts from
- * them. The files are in PEM or DER format, and are read when a front end or a client is created.
- * If they change, later connections use the new ones: see {@link #contents}.
+ * The files for TLS between clients and nodes. The files are in PEM or DER format, and are read
+ * when a front end or a client is created. If they change, later connections use the new ones: see
+ * {@link #contents}.
  *
  * <p>A node has a certificate that names its host. If it also has authorities to trust, clients
  * need certificates signed by them; otherwise it accepts any client. A client trusts the given
@@ -35,8 +34,6 @@ public record KvTls(
         Optional<Path> key,
         Optional<Path> trust,
         Optional<Supplier<LoadedTls>> source) {
-
-    private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
     /**
      * Checks that the certificate and the key are either both given or both absent.
@@ -76,20 +73,11 @@ public record KvTls(
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
     public Reloadable<LoadedTls> load() {
-        return new Reloadable<>(
-                Stream.of(certificate, key, trust).flatMap(Optional::stream).toList(),
-                () -> new LoadedTls(this),
-                previous -> loadIfValid());
+        return files().load(LoadedTls::new);
     }
 
-    private LoadedTls loadIfValid() {
-        LoadedTls loaded = new LoadedTls(this);
-        loaded.own()
-                .ifPresent(
-                        own ->
-                                CertificateValidity.requireValid(
-                                        certificate.orElseThrow(), own, Instant.now()));
-        return loaded;
+    private TlsFiles files() {
+        return new TlsFiles(certificate, key, trust);
     }
 
     /**
@@ -111,7 +99,7 @@ public record KvTls(
     }
 
     private LoadedTls current() {
-        return source.map(Supplier::get).orElseGet(() -> new LoadedTls(this));
+        return source.map(Supplier::get).orElseGet(() -> new LoadedTls(new TlsContent(files())));
     }
 
     /**
@@ -120,7 +108,7 @@ public record KvTls(
      * @throws IllegalArgumentException if the file cannot be used; the message names it
      */
     public Optional<CertificateNames> names() {
-        return source.map(loaded -> loaded.get().own())
+        return source.map(loaded -> loaded.get().content().own())
                 .orElseGet(() -> certificate.map(file -> PemFiles.certificates(file).get(0)))
                 .map(CertificateNames::of);
     }
@@ -153,7 +141,8 @@ public record KvTls(
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
     public SSLContext sslContext() {
-        return new ReloadingContext(contents());
+        Supplier<LoadedTls> newest = contents();
+        return TlsFiles.sslContext(() -> newest.get().content());
     }
 
     /**
@@ -163,18 +152,7 @@ public record KvTls(
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
     public Supplier<SSLEngine> serverEngines(ClientCertificates certificates) {
-        SSLContext context = sslContext();
-        return () -> {
-            SSLEngine engine = context.createSSLEngine();
-            engine.setUseClientMode(false);
-            engine.setEnabledProtocols(PROTOCOLS);
-            if (trust.isPresent() && certificates == ClientCertificates.REQUIRED) {
-                engine.setNeedClientAuth(true);
-            } else {
-                engine.setWantClientAuth(trust.isPresent());
-            }
-            return engine;
-        };
+        return files().serverEngines(sslContext(), certificates == ClientCertificates.REQUIRED);
     }
 
     /**
@@ -189,7 +167,7 @@ public record KvTls(
             SSLEngine engine = context.createSSLEngine(node.host(), node.port());
             engine.setUseClientMode(true);
             SSLParameters parameters = engine.getSSLParameters();
-            parameters.setProtocols(PROTOCOLS);
+            parameters.setProtocols(TlsFiles.PROTOCOLS.toArray(String[]::new));
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             engine.setSSLParameters(parameters);
             return engine;

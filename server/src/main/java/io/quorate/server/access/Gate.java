@@ -1,6 +1,13 @@
 package io.quorate.server.access;
 
 import com.google.protobuf.Message;
+import io.quorate.admin.access.AdminAccess;
+import io.quorate.admin.access.Caller;
+import io.quorate.admin.access.Guard;
+import io.quorate.admin.access.Users;
+import io.quorate.admin.wire.CallFailure;
+import io.quorate.admin.wire.CertificateOwner;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
@@ -10,6 +17,7 @@ import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.protocol.KvToken;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,13 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates and authorizes every call of every protocol; no other class decides that. If the
- * node has users, a call needs a user with the role of its method. An administrative call must also
- * come from an address that {@link AdminAccess} allows, and a node's call from a node of the same
- * history.
- *
- * <p>A caller is local if its address is a loopback address. So all callers that come through a
- * proxy on this machine are local.
+ * Puts the {@link Guard} before every call of every protocol. A node's call must also come from a
+ * node of the same history.
  */
 public final class Gate {
 
@@ -37,9 +40,7 @@ public final class Gate {
 
     private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
 
-    private final Optional<? extends Supplier<Users>> users;
-    private final AdminAccess access;
-    private final Supplier<Instant> clock;
+    private final Guard guard;
     private final Predicate<String> isOtherHistory;
 
     /**
@@ -65,9 +66,20 @@ public final class Gate {
             Supplier<Instant> clock,
             Predicate<String> isOtherHistory) {
         this.isOtherHistory = isOtherHistory;
-        this.users = users;
-        this.access = access;
-        this.clock = clock;
+        this.guard = new Guard(users, access, "server.admin = \"local\" in its config", clock);
+    }
+
+    public Guard guard() {
+        return guard;
+    }
+
+    /** What the guard needs to know of a caller. */
+    public static Caller caller(KvCaller caller) {
+        return new Caller(
+                caller.address(),
+                caller.certificate()
+                        .map(names -> new CertificateOwner(names.subject(), names.uris())),
+                caller.token().map(KvToken::secret));
     }
 
     /**
@@ -86,7 +98,7 @@ public final class Gate {
             if (refusal.isPresent()) {
                 return new Refused(refusal.get());
             }
-            return users.isPresent() && method.isStream() ? new Guarded(caller, target) : target;
+            return guard.hasUsers() && method.isStream() ? new Guarded(caller, target) : target;
         };
     }
 
@@ -94,10 +106,12 @@ public final class Gate {
     private Optional<KvFailure> refusal(KvCaller caller, KvMethod<?, ?> method) {
         Optional<KvFailure> refusal = refusal(caller, method.needs(), method.name());
         if (refusal.isEmpty() && caller.history().filter(isOtherHistory).isPresent()) {
-            refusal = Optional.of(failure(KvErrorCode.PERMISSION_DENIED, OTHER_HISTORY));
+            refusal =
+                    Optional.of(
+                            KvFailure.answer(KvErrorCode.PERMISSION_DENIED, OTHER_HISTORY, false));
         }
         if (refusal.isEmpty() && KvMethod.administration().contains(method)) {
-            refusal = closed(caller.address());
+            refusal = guard.closedTo(caller(caller)).map(Gate::answer);
         }
         refusal.ifPresent(
                 failure ->
@@ -115,49 +129,13 @@ public final class Gate {
      * @param what the name of the action
      */
     public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
-        if (users.isEmpty()) {
-            return Optional.empty();
-        }
-        Users.Finding finding = users.get().get().find(caller, clock.get());
-        if (finding.user().isEmpty()) {
-            return Optional.of(failure(KvErrorCode.UNAUTHENTICATED, finding.problem()));
-        }
-        User user = finding.user().get();
-        return user.role().includes(needed)
-                ? Optional.empty()
-                : Optional.of(
-                        failure(
-                                KvErrorCode.PERMISSION_DENIED,
-                                what
-                                        + " needs the role "
-                                        + needed.word()
-                                        + ", and "
-                                        + user.name()
-                                        + " has "
-                                        + user.role().word()));
+        return guard.hasUsers()
+                ? guard.refusal(caller(caller), Role.valueOf(needed.name()), what).map(Gate::answer)
+                : Optional.empty();
     }
 
-    private Optional<KvFailure> closed(Optional<InetAddress> caller) {
-        boolean isOpen =
-                switch (access) {
-                    case CLOSED -> false;
-                    case LOCAL -> caller.filter(InetAddress::isLoopbackAddress).isPresent();
-                    case OPEN -> true;
-                };
-        if (isOpen) {
-            return Optional.empty();
-        }
-        String message =
-                access == AdminAccess.CLOSED
-                        ? "administration is closed at this node; server.admin = \"local\" in its"
-                                + " config opens it to its own machine"
-                        : "administration is open to this node's own machine alone: run the command"
-                                + " there, and name the node by a loopback address";
-        return Optional.of(failure(KvErrorCode.ADMIN_CLOSED, message));
-    }
-
-    private static KvFailure failure(String code, String message) {
-        return KvFailure.answer(code, message, false);
+    private static KvFailure answer(CallFailure refusal) {
+        return KvFailure.answer(refusal.detail());
     }
 
     /** Refuses every call. */

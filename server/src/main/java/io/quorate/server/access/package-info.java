@@ -1,4 +1,4 @@
-/** Access to a node: its users, their tokens, certificates and roles. */
+/** The access check before the calls of every client protocol. */
 @NullMarked
 package io.quorate.server.access;
 

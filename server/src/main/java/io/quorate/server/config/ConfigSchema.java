@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.admin.access.AdminAccess;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
@@ -8,7 +9,6 @@ import io.quorate.api.Setting;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.protocol.KvFrontEndProvider;
-import io.quorate.server.access.AdminAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.admin.access.AdminAccess;
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.FoundingRule;
@@ -9,7 +10,6 @@ import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.kv.KvLimits;
-import io.quorate.server.access.AdminAccess;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

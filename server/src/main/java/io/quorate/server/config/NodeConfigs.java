@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.admin.access.AdminAccess;
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.HostPort;
@@ -12,7 +13,6 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvTls;
-import io.quorate.server.access.AdminAccess;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

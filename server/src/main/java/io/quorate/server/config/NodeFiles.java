@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.admin.access.UsersFile;
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.ClusterId;
 import io.quorate.api.NodeId;
@@ -9,7 +10,6 @@ import io.quorate.api.Settings;
 import io.quorate.api.TransportProvider;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.UsersFile;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

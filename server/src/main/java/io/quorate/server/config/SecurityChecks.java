@@ -1,7 +1,7 @@
 package io.quorate.server.config;
 
-import io.quorate.server.access.AdminAccess;
-import io.quorate.server.access.TokenText;
+import io.quorate.admin.access.AdminAccess;
+import io.quorate.admin.access.TokenText;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

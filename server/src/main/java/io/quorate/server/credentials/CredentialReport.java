@@ -2,12 +2,12 @@ package io.quorate.server.credentials;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.quorate.admin.access.UsersFile;
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.NodeId;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.access.UsersFile;
 import io.quorate.server.config.CertificateRenewal;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;

@@ -1,14 +1,14 @@
 package io.quorate.server.credentials;
 
+import io.quorate.admin.access.Caller;
+import io.quorate.admin.access.UsersFile;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.support.Reloadable;
-import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.LoadedTls;
 import io.quorate.kv.protocol.WriteObstacle;
-import io.quorate.server.access.UsersFile;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Scheduler;
@@ -73,8 +73,7 @@ public final class NodeCredentials implements NodeService {
     }
 
     private boolean isKnown(KvToken shown) {
-        KvCaller caller =
-                new KvCaller(Optional.empty(), Optional.empty(), Optional.of(shown), false);
+        Caller caller = new Caller(Optional.empty(), Optional.empty(), Optional.of(shown.secret()));
         return users.flatMap(file -> file.get().find(caller, Instant.now()).user()).isPresent();
     }
 

@@ -3,6 +3,11 @@ package io.quorate.server.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.quorate.admin.access.AdminAccess;
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.Users;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import io.quorate.kv.protocol.KvConnection;
@@ -127,18 +132,21 @@ class AccessTableTest {
 
     private final Everything service = new Everything();
     private final Map<KvRole, KvToken> tokens = new EnumMap<>(KvRole.class);
-    private final KvToken expired = TokenText.make("expired");
+    private final KvToken expired = KvToken.of(TokenText.make("expired"));
     private final StringBuilder users = new StringBuilder();
 
     @BeforeEach
     void makeUsers() {
         for (KvRole role : KvRole.values()) {
-            KvToken token = TokenText.make(role.word());
+            KvToken token = KvToken.of(TokenText.make(role.word()));
             tokens.put(role, token);
-            users.append(UsersText.line(token, role, Optional.empty())).append('\n');
+            users.append(
+                            UsersText.line(
+                                    token.secret(), Role.valueOf(role.name()), Optional.empty()))
+                    .append('\n');
             users.append(role.word() + "-c " + role.word() + " uri quorate://t/" + role + "\n");
         }
-        users.append(UsersText.line(expired, KvRole.ADMIN, Optional.of(Instant.EPOCH)));
+        users.append(UsersText.line(expired.secret(), Role.ADMIN, Optional.of(Instant.EPOCH)));
     }
 
     private static List<KvMethod<?, ?>> methods(String protocol) {
@@ -234,8 +242,8 @@ class AccessTableTest {
             List<KvSecurity> nobodies =
                     List.of(
                             KvSecurity.NONE,
-                            KvSecurity.NONE.showing(TokenText.make("admin")),
-                            KvSecurity.NONE.showing(TokenText.make("stranger")),
+                            KvSecurity.NONE.showing(KvToken.of(TokenText.make("admin"))),
+                            KvSecurity.NONE.showing(KvToken.of(TokenText.make("stranger"))),
                             KvSecurity.NONE.showing(KvToken.of("admin")),
                             KvSecurity.NONE.showing(expired));
             for (KvSecurity nobody : nobodies) {

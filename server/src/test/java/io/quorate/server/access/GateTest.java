@@ -3,11 +3,15 @@ package io.quorate.server.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.quorate.admin.access.AdminAccess;
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.Users;
+import io.quorate.admin.access.UsersText;
 import io.quorate.admin.v1.MembersRequest;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -131,13 +135,13 @@ class GateTest {
 
     @Test
     void adminNeedsTheRightAddressToo() throws UnknownHostException {
-        KvToken admin = TokenText.make("a");
-        KvToken writer = TokenText.make("w");
+        KvToken admin = KvToken.of(TokenText.make("a"));
+        KvToken writer = KvToken.of(TokenText.make("w"));
         Users users =
                 UsersText.read(
-                        UsersText.line(admin, KvRole.ADMIN, Optional.empty())
+                        UsersText.line(admin.secret(), Role.ADMIN, Optional.empty())
                                 + "\n"
-                                + UsersText.line(writer, KvRole.WRITE, Optional.empty()));
+                                + UsersText.line(writer.secret(), Role.WRITE, Optional.empty()));
         for (AdminAccess access : AdminAccess.values()) {
             Gate gate = new Gate(Optional.of(() -> users), access, () -> NOW);
             KvService remote = served(gate, "10.0.0.1", admin);
@@ -163,9 +167,10 @@ class GateTest {
 
     @Test
     void aStreamEndsWhenItsCallerMayReadNoMore() {
-        KvToken token = TokenText.make("r");
+        KvToken token = KvToken.of(TokenText.make("r"));
         Users[] users = {
-            UsersText.read(UsersText.line(token, KvRole.READ, Optional.of(NOW.plusSeconds(9))))
+            UsersText.read(
+                    UsersText.line(token.secret(), Role.READ, Optional.of(NOW.plusSeconds(9))))
         };
         Instant[] now = {NOW};
         Gate gate = new Gate(Optional.of(() -> users[0]), AdminAccess.CLOSED, () -> now[0]);

@@ -3,20 +3,20 @@ package io.quorate.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.HostPort;
 import io.quorate.api.PemFiles;
 import io.quorate.kv.health.Concern;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.v1.Put;
 import io.quorate.kv.v1.WriteRequest;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ class CredentialsTest {
 
     @TempDir Path directory;
     private final CertificateAuthority authority = new CertificateAuthority("first");
-    private final KvToken alice = TokenText.make("alice");
+    private final KvToken alice = KvToken.of(TokenText.make("alice"));
 
     @BeforeEach
     void writeFiles() {
@@ -172,8 +172,8 @@ class CredentialsTest {
 
     @Test
     void forwardingAndClientsFollowANewAuthorityAndANewToken() throws Exception {
-        KvToken first = TokenText.make("nodes");
-        KvToken second = TokenText.make("nodes");
+        KvToken first = KvToken.of(TokenText.make("nodes"));
+        KvToken second = KvToken.of(TokenText.make("nodes"));
         writeUsers(first);
         Files.writeString(file("token"), first.secret());
         try (TestNodes nodes =
@@ -217,8 +217,8 @@ class CredentialsTest {
         Files.write(
                 file("users"),
                 List.of(
-                        UsersText.line(alice, KvRole.WRITE, Optional.empty()),
-                        UsersText.line(ofNodes, KvRole.NODE, Optional.empty())));
+                        UsersText.line(alice.secret(), Role.WRITE, Optional.empty()),
+                        UsersText.line(ofNodes.secret(), Role.NODE, Optional.empty())));
     }
 
     private String page(Node node, String path) {

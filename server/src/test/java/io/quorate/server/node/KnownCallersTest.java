@@ -7,6 +7,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvClient;
@@ -15,8 +18,6 @@ import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.client.KvWatch;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -57,9 +58,11 @@ class KnownCallersTest {
     @BeforeEach
     void makeUsers() throws IOException {
         for (KvRole role : KvRole.values()) {
-            KvToken token = TokenText.make(role.word());
+            KvToken token = KvToken.of(TokenText.make(role.word()));
             tokens.put(role, token);
-            lines.put(role, UsersText.line(token, role, Optional.empty()));
+            lines.put(
+                    role,
+                    UsersText.line(token.secret(), Role.valueOf(role.name()), Optional.empty()));
         }
         Files.writeString(directory.resolve("node.token"), token(KvRole.NODE).secret() + "\n");
         writeUsers(KvRole.values());
@@ -204,7 +207,7 @@ class KnownCallersTest {
                 }
                 boolean forAdmins = page.equals("/config");
                 assertThat(get(node, page, null).statusCode()).as(page).isEqualTo(401);
-                assertThat(get(node, page, TokenText.make("read")).statusCode())
+                assertThat(get(node, page, KvToken.of(TokenText.make("read"))).statusCode())
                         .as(page)
                         .isEqualTo(401);
                 assertThat(get(node, page, token(KvRole.READ)).statusCode())
@@ -239,7 +242,7 @@ class KnownCallersTest {
 
     @Test
     void noSecretIsLoggedOrShown() throws Exception {
-        KvToken wrong = TokenText.make("read");
+        KvToken wrong = KvToken.of(TokenText.make("read"));
         List<String> shown = new ArrayList<>();
         List<String> log =
                 logged(

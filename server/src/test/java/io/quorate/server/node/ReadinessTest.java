@@ -2,6 +2,9 @@ package io.quorate.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.kv.client.KvAdmin;
@@ -13,8 +16,6 @@ import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.v1.WriteRequest;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
 import java.net.URI;
@@ -100,14 +101,16 @@ class ReadinessTest {
     private String[] usersWith(KvToken token, KvRole role) throws IOException {
         Path users =
                 Files.writeString(
-                        directory.resolve("users"), UsersText.line(token, role, Optional.empty()));
+                        directory.resolve("users"),
+                        UsersText.line(
+                                token.secret(), Role.valueOf(role.name()), Optional.empty()));
         Path file = Files.writeString(directory.resolve("node.token"), token.secret());
         return new String[] {"server.users=" + users, "server.node_token_file=" + file};
     }
 
     @Test
     void followerWhoseRoleAllowsNoWritesIsNotReadyUntilItDoes() throws IOException {
-        KvToken token = TokenText.make("nodes");
+        KvToken token = KvToken.of(TokenText.make("nodes"));
         try (TestNodes nodes = start(usersWith(token, KvRole.READ))) {
             Node follower = nodes.node(nodes.follower());
             awaitCause(follower, "the role node in the users file");
@@ -120,7 +123,7 @@ class ReadinessTest {
 
     @Test
     void followerThatRedirectsNeedsNoAccessToTheLeader() throws IOException {
-        String[] users = usersWith(TokenText.make("nodes"), KvRole.READ);
+        String[] users = usersWith(KvToken.of(TokenText.make("nodes")), KvRole.READ);
         try (TestNodes nodes = start(users[0], users[1], "server.routing=redirect")) {
             awaitReady(nodes.node(nodes.follower()));
         }

@@ -3,16 +3,16 @@ package io.quorate.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,11 +97,11 @@ class RoutingTest {
     /** Its callers are not to blame. */
     @Test
     void nodeThatTheLeaderDoesNotKnowNamesTheLeader() throws IOException {
-        KvToken writer = TokenText.make("w");
+        KvToken writer = KvToken.of(TokenText.make("w"));
         Files.writeString(
                 directory.resolve("users"),
-                UsersText.line(writer, KvRole.WRITE, Optional.empty()) + "\n");
-        Files.writeString(directory.resolve("node.token"), TokenText.make("n").secret());
+                UsersText.line(writer.secret(), Role.WRITE, Optional.empty()) + "\n");
+        Files.writeString(directory.resolve("node.token"), TokenText.make("n"));
         try (TestNodes nodes =
                 TestNodes.replicated(
                         directory,
@@ -141,16 +141,16 @@ class RoutingTest {
 
     @Test
     void aCallerHasNoMoreRightsByWayOfAnotherNode() throws IOException {
-        KvToken reader = TokenText.make("r");
-        KvToken writer = TokenText.make("w");
-        KvToken node = TokenText.make("n");
+        KvToken reader = KvToken.of(TokenText.make("r"));
+        KvToken writer = KvToken.of(TokenText.make("w"));
+        KvToken node = KvToken.of(TokenText.make("n"));
         Files.writeString(directory.resolve("node.token"), node.secret());
         Files.write(
                 directory.resolve("users"),
                 List.of(
-                        UsersText.line(reader, KvRole.READ, Optional.empty()),
-                        UsersText.line(writer, KvRole.WRITE, Optional.empty()),
-                        UsersText.line(node, KvRole.NODE, Optional.empty())));
+                        UsersText.line(reader.secret(), Role.READ, Optional.empty()),
+                        UsersText.line(writer.secret(), Role.WRITE, Optional.empty()),
+                        UsersText.line(node.secret(), Role.NODE, Optional.empty())));
         try (TestNodes nodes =
                 TestNodes.replicated(
                         directory,

@@ -3,16 +3,16 @@ package io.quorate.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvWatch;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.access.TokenText;
-import io.quorate.server.access.UsersText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +35,11 @@ class TokenRotationTest {
 
     /** Replaces the token in its file, and then in the file of users. */
     private KvToken rotate() throws IOException {
-        KvToken token = TokenText.make("app");
+        KvToken token = KvToken.of(TokenText.make("app"));
         Files.writeString(directory.resolve("app.token"), token.secret());
         Files.writeString(
-                directory.resolve("users"), UsersText.line(token, KvRole.ADMIN, Optional.empty()));
+                directory.resolve("users"),
+                UsersText.line(token.secret(), Role.ADMIN, Optional.empty()));
         return token;
     }
 

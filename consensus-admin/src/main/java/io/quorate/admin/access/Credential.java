@@ -1,6 +1,6 @@
-package io.quorate.server.access;
+package io.quorate.admin.access;
 
-import io.quorate.kv.protocol.CertificateNames;
+import io.quorate.admin.wire.CertificateOwner;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,7 +30,7 @@ sealed interface Credential {
 
     /** A rule that recognizes a user's certificate. */
     sealed interface ByCertificate extends Credential {
-        boolean is(CertificateNames names);
+        boolean is(CertificateOwner names);
     }
 
     /**
@@ -39,7 +39,7 @@ sealed interface Credential {
      */
     record ByUri(User user, String uri) implements ByCertificate {
         @Override
-        public boolean is(CertificateNames names) {
+        public boolean is(CertificateOwner names) {
             return names.uris().stream().anyMatch(this::matches);
         }
 
@@ -57,7 +57,7 @@ sealed interface Credential {
     /** Matches a certificate by its subject. */
     record BySubject(User user, X500Principal subject) implements ByCertificate {
         @Override
-        public boolean is(CertificateNames names) {
+        public boolean is(CertificateOwner names) {
             return subject.equals(names.subject());
         }
     }

@@ -1,11 +1,9 @@
-package io.quorate.server.access;
+package io.quorate.admin.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.kv.protocol.KvCaller;
-import io.quorate.kv.protocol.KvRole;
-import io.quorate.kv.protocol.KvToken;
+import io.quorate.admin.wire.Role;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class UsersFileTest {
 
-    private final KvToken alice = TokenText.make("alice");
-    private final KvToken bob = TokenText.make("bob");
+    private final String alice = TokenText.make("alice");
+    private final String bob = TokenText.make("bob");
 
     @TempDir private Path directory;
 
@@ -29,17 +27,16 @@ class UsersFileTest {
         return directory.resolve("users");
     }
 
-    private void write(KvToken... tokens) throws IOException {
+    private void write(String... tokens) throws IOException {
         StringBuilder text = new StringBuilder();
-        for (KvToken token : tokens) {
-            text.append(UsersText.line(token, KvRole.READ, Optional.empty())).append('\n');
+        for (String token : tokens) {
+            text.append(UsersText.line(token, Role.READ, Optional.empty())).append('\n');
         }
         Files.writeString(file(), text);
     }
 
-    private static boolean knows(UsersFile users, KvToken token) {
-        KvCaller caller =
-                new KvCaller(Optional.empty(), Optional.empty(), Optional.of(token), false);
+    private static boolean knows(UsersFile users, String token) {
+        Caller caller = new Caller(Optional.empty(), Optional.empty(), Optional.of(token));
         return users.get().find(caller, Instant.now()).user().isPresent();
     }
 

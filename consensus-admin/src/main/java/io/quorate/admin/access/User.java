@@ -1,6 +1,6 @@
-package io.quorate.server.access;
+package io.quorate.admin.access;
 
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.admin.wire.Role;
 
 /**
  * A user of a node.
@@ -8,4 +8,4 @@ import io.quorate.kv.protocol.KvRole;
  * @param name its name, in messages and logs
  * @param role decides which calls it may make
  */
-public record User(String name, KvRole role) {}
+public record User(String name, Role role) {}

@@ -1,7 +1,6 @@
-package io.quorate.server.access;
+package io.quorate.admin.access;
 
 import com.google.common.hash.Hashing;
-import io.quorate.kv.protocol.KvToken;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -28,12 +27,11 @@ public final class TokenText {
      *
      * @throws IllegalArgumentException if the name is not valid
      */
-    public static KvToken make(String name) {
+    public static String make(String name) {
         requireName(name);
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
-        return KvToken.of(
-                name + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(secret));
+        return name + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
     }
 
     static void requireName(String name) {
@@ -44,11 +42,8 @@ public final class TokenText {
     }
 
     /** The name of the user in a token; empty if the text is not a token. */
-    static Optional<String> name(KvToken token) {
-        if (token.secret().length() > KvToken.LETTERS_MAX) {
-            return Optional.empty();
-        }
-        Matcher form = FORM.matcher(token.secret());
+    static Optional<String> name(String token) {
+        Matcher form = FORM.matcher(token);
         return form.matches() ? Optional.of(form.group(1)) : Optional.empty();
     }
 
@@ -57,7 +52,7 @@ public final class TokenText {
         return FORM.matcher(text.strip()).matches();
     }
 
-    static byte[] hash(KvToken token) {
-        return Hashing.sha256().hashString(token.secret(), StandardCharsets.UTF_8).asBytes();
+    static byte[] hash(String token) {
+        return Hashing.sha256().hashString(token, StandardCharsets.UTF_8).asBytes();
     }
 }

@@ -1,12 +1,10 @@
-package io.quorate.server.access;
+package io.quorate.admin.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.kv.protocol.CertificateNames;
-import io.quorate.kv.protocol.KvCaller;
-import io.quorate.kv.protocol.KvRole;
-import io.quorate.kv.protocol.KvToken;
+import io.quorate.admin.wire.CertificateOwner;
+import io.quorate.admin.wire.Role;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,55 +17,54 @@ class UsersTextTest {
 
     private static final Instant NOW = Instant.parse("2027-01-31T12:00:00Z");
 
-    private static KvCaller showing(KvToken token) {
-        return new KvCaller(Optional.empty(), Optional.empty(), Optional.of(token), false);
+    private static Caller showing(String token) {
+        return new Caller(Optional.empty(), Optional.empty(), Optional.of(token));
     }
 
-    private static KvCaller certified(String subject, String... uris) {
-        return new KvCaller(
+    private static Caller certified(String subject, String... uris) {
+        return new Caller(
                 Optional.empty(),
-                Optional.of(new CertificateNames(new X500Principal(subject), List.of(uris))),
-                Optional.empty(),
-                false);
+                Optional.of(new CertificateOwner(new X500Principal(subject), List.of(uris))),
+                Optional.empty());
     }
 
-    private static Optional<User> found(String text, KvCaller caller) {
+    private static Optional<User> found(String text, Caller caller) {
         return UsersText.read(text).find(caller, NOW).user();
     }
 
     @Test
     void tokensAreKnownByTheLinesMadeForThem() {
-        KvToken alice = TokenText.make("alice");
-        KvToken next = TokenText.make("alice");
-        KvToken bob = TokenText.make("bob");
+        String alice = TokenText.make("alice");
+        String next = TokenText.make("alice");
+        String bob = TokenText.make("bob");
         String text =
                 "# users\n\n"
-                        + UsersText.line(alice, KvRole.WRITE, Optional.empty())
+                        + UsersText.line(alice, Role.WRITE, Optional.empty())
                         + "\n"
-                        + UsersText.line(next, KvRole.READ, Optional.empty())
+                        + UsersText.line(next, Role.READ, Optional.empty())
                         + "\r\n  ";
-        assertThat(found(text, showing(alice))).contains(new User("alice", KvRole.WRITE));
-        assertThat(found(text, showing(next))).contains(new User("alice", KvRole.READ));
+        assertThat(found(text, showing(alice))).contains(new User("alice", Role.WRITE));
+        assertThat(found(text, showing(next))).contains(new User("alice", Role.READ));
         assertThat(found(text, showing(bob))).isEmpty();
-        String wrong = alice.secret().substring(0, alice.secret().length() - 1);
+        String wrong = alice.substring(0, alice.length() - 1);
         for (String other : List.of(wrong + "~", wrong, "alice.", "", "alice", "x".repeat(2000))) {
-            assertThat(found(text, showing(KvToken.shown(other)))).as(other).isEmpty();
+            assertThat(found(text, showing(other))).as(other).isEmpty();
         }
-        String borrowed = "alice" + bob.secret().substring("bob".length());
-        assertThat(found(text, showing(KvToken.shown(borrowed)))).isEmpty();
+        String borrowed = "alice" + bob.substring("bob".length());
+        assertThat(found(text, showing(borrowed))).isEmpty();
     }
 
     @Test
     void tokensEndAtTheTimeInTheirLine() {
-        KvToken token = TokenText.make("a");
-        String line = UsersText.line(token, KvRole.READ, Optional.empty());
+        String token = TokenText.make("a");
+        String line = UsersText.line(token, Role.READ, Optional.empty());
         assertThat(found(line + " until 2027-01-31", showing(token))).isPresent();
         assertThat(found(line + " until 2027-01-30", showing(token))).isEmpty();
         assertThat(found(line + " until 2027-01-31T12:00:00Z", showing(token))).isEmpty();
         assertThat(found(line + " until 2027-01-31T12:00:01Z", showing(token))).isPresent();
         assertThat(UsersText.read(line + " until 2027-01-30").find(showing(token), NOW).problem())
                 .isEqualTo("the token has expired");
-        assertThat(UsersText.line(token, KvRole.READ, Optional.of(NOW)))
+        assertThat(UsersText.line(token, Role.READ, Optional.of(NOW)))
                 .isEqualTo(line + " until 2027-01-31T12:00:00Z");
     }
 
@@ -80,9 +77,9 @@ class UsersTextTest {
                 web read subject CN=web, O=Example
                 """;
         assertThat(found(text, certified("CN=x", "quorate://one/node/3")).orElseThrow().role())
-                .isEqualTo(KvRole.NODE);
+                .isEqualTo(Role.NODE);
         assertThat(found(text, certified("CN=x", "quorate://one/client/backup")))
-                .contains(new User("backup", KvRole.ADMIN));
+                .contains(new User("backup", Role.ADMIN));
         assertThat(found(text, certified("cn=web,o=example"))).isPresent();
         for (String other :
                 List.of(
@@ -104,23 +101,18 @@ class UsersTextTest {
     void highestRoleAmongTheNamesOfACertificateCounts() {
         String text = "a read uri x:a\nb admin uri x:b\nc write uri x:c\n";
         assertThat(found(text, certified("CN=x", "x:c", "x:b", "x:a")).orElseThrow().role())
-                .isEqualTo(KvRole.ADMIN);
+                .isEqualTo(Role.ADMIN);
     }
 
     @Test
     void tokenCountsAndNotTheCertificateBesideIt() {
-        KvToken token = TokenText.make("a");
-        String text = UsersText.line(token, KvRole.READ, Optional.empty()) + "\nb admin uri x:b\n";
-        KvCaller certified = certified("CN=x", "x:b");
-        KvCaller both =
-                new KvCaller(Optional.empty(), certified.certificate(), Optional.of(token), false);
-        assertThat(found(text, both)).contains(new User("a", KvRole.READ));
-        KvCaller wrong =
-                new KvCaller(
-                        Optional.empty(),
-                        certified.certificate(),
-                        Optional.of(KvToken.shown("a.wrong")),
-                        false);
+        String token = TokenText.make("a");
+        String text = UsersText.line(token, Role.READ, Optional.empty()) + "\nb admin uri x:b\n";
+        Caller certified = certified("CN=x", "x:b");
+        Caller both = new Caller(Optional.empty(), certified.certificate(), Optional.of(token));
+        assertThat(found(text, both)).contains(new User("a", Role.READ));
+        Caller wrong =
+                new Caller(Optional.empty(), certified.certificate(), Optional.of("a.wrong"));
         assertThat(found(text, wrong)).isEmpty();
     }
 
@@ -156,35 +148,34 @@ class UsersTextTest {
                 .message()
                 .contains("line 1 ")
                 .contains("line 3 ");
-        String hash = UsersText.line(TokenText.make("a"), KvRole.READ, Optional.empty());
+        String hash = UsersText.line(TokenText.make("a"), Role.READ, Optional.empty());
         assertThatThrownBy(() -> UsersText.read(hash + " until tomorrow"))
                 .hasMessageContaining("has an expiry that is not a date");
     }
 
     @Test
     void noTextOfATokenOrAUserHasASecret() {
-        KvToken token = TokenText.make("alice");
-        String line = UsersText.line(token, KvRole.READ, Optional.empty());
-        assertThat(token.toString()).isEqualTo("***");
-        assertThat(showing(token).toString()).doesNotContain(token.secret());
-        assertThat(line).doesNotContain(token.secret().substring("alice.".length()));
-        assertThat(TokenText.isToken(" " + token.secret() + "\n")).isTrue();
+        String token = TokenText.make("alice");
+        String line = UsersText.line(token, Role.READ, Optional.empty());
+        assertThat(showing(token).toString()).doesNotContain(token);
+        assertThat(line).doesNotContain(token.substring("alice.".length()));
+        assertThat(TokenText.isToken(" " + token + "\n")).isTrue();
         assertThat(TokenText.isToken("users.txt")).isFalse();
     }
 
     @Test
     void rolesIncludeOthersAsDescribed() {
-        for (KvRole role : KvRole.values()) {
+        for (Role role : Role.values()) {
             assertThat(role.includes(role)).isTrue();
-            assertThat(role.includes(KvRole.READ)).isTrue();
-            assertThat(KvRole.ADMIN.includes(role)).isTrue();
+            assertThat(role.includes(Role.READ)).isTrue();
+            assertThat(Role.ADMIN.includes(role)).isTrue();
         }
-        assertThat(KvRole.READ.includes(KvRole.WRITE)).isFalse();
-        assertThat(KvRole.READ.includes(KvRole.NODE)).isFalse();
-        assertThat(KvRole.WRITE.includes(KvRole.NODE)).isFalse();
-        assertThat(KvRole.WRITE.includes(KvRole.ADMIN)).isFalse();
-        assertThat(KvRole.NODE.includes(KvRole.WRITE)).isTrue();
-        assertThat(KvRole.NODE.includes(KvRole.ADMIN)).isFalse();
+        assertThat(Role.READ.includes(Role.WRITE)).isFalse();
+        assertThat(Role.READ.includes(Role.NODE)).isFalse();
+        assertThat(Role.WRITE.includes(Role.NODE)).isFalse();
+        assertThat(Role.WRITE.includes(Role.ADMIN)).isFalse();
+        assertThat(Role.NODE.includes(Role.WRITE)).isTrue();
+        assertThat(Role.NODE.includes(Role.ADMIN)).isFalse();
     }
 
     @Test

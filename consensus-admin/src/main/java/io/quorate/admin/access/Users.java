@@ -1,8 +1,6 @@
-package io.quorate.server.access;
+package io.quorate.admin.access;
 
-import io.quorate.kv.protocol.CertificateNames;
-import io.quorate.kv.protocol.KvCaller;
-import io.quorate.kv.protocol.KvToken;
+import io.quorate.admin.wire.CertificateOwner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,7 +41,7 @@ public final class Users {
     }
 
     /** Finds the user of a caller. If the caller sends a token, its certificate is ignored. */
-    public Finding find(KvCaller caller, Instant now) {
+    public Finding find(Caller caller, Instant now) {
         if (caller.token().isPresent()) {
             return byToken(caller.token().get(), now);
         }
@@ -52,7 +50,7 @@ public final class Users {
                 .orElseGet(() -> Finding.nobody("a token or a certificate is needed here"));
     }
 
-    private Finding byToken(KvToken token, Instant now) {
+    private Finding byToken(String token, Instant now) {
         byte[] presented = TokenText.hash(token);
         String name = TokenText.name(token).orElse("");
         boolean expired = false;
@@ -67,7 +65,7 @@ public final class Users {
         return Finding.nobody(expired ? "the token has expired" : "the token is not known here");
     }
 
-    private Finding byCertificate(CertificateNames names) {
+    private Finding byCertificate(CertificateOwner names) {
         Optional<User> strongest = Optional.empty();
         for (Credential.ByCertificate known : certificates) {
             boolean isStronger =

@@ -1,7 +1,6 @@
-package io.quorate.server.access;
+package io.quorate.admin.access;
 
-import io.quorate.kv.protocol.KvRole;
-import io.quorate.kv.protocol.KvToken;
+import io.quorate.admin.wire.Role;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -105,7 +104,7 @@ public final class UsersText {
     }
 
     /** The line of a users file that grants {@code role} to the holder of {@code token}. */
-    public static String line(KvToken token, KvRole role, Optional<Instant> until) {
+    public static String line(String token, Role role, Optional<Instant> until) {
         String name =
                 TokenText.name(token)
                         .orElseThrow(() -> new IllegalArgumentException("it is not a token"));
@@ -140,9 +139,9 @@ public final class UsersText {
         };
     }
 
-    private static KvRole role(String word) {
+    private static Role role(String word) {
         List<String> words = new ArrayList<>();
-        for (KvRole role : KvRole.values()) {
+        for (Role role : Role.values()) {
             if (role.word().equals(word)) {
                 return role;
             }

@@ -1,4 +1,4 @@
-package io.quorate.server.access;
+package io.quorate.admin.access;
 
 import java.util.Locale;
 

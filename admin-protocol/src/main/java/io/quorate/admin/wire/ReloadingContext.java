@@ -1,4 +1,4 @@
-package io.quorate.kv.protocol;
+package io.quorate.admin.wire;
 
 import java.security.KeyManagementException;
 import java.security.SecureRandom;
@@ -15,11 +15,11 @@ import javax.net.ssl.TrustManager;
 
 /**
  * A TLS context that creates each {@code SSLEngine} from the most recently loaded keys and
- * certificates ({@link LoadedTls}).
+ * certificates ({@link TlsContent}).
  */
 final class ReloadingContext extends SSLContext {
 
-    ReloadingContext(Supplier<LoadedTls> source) {
+    ReloadingContext(Supplier<TlsContent> source) {
         super(
                 new Delegate(() -> source.get().context()),
                 source.get().context().getProvider(),
