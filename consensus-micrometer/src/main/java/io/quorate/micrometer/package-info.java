@@ -1,6 +1,6 @@
 /**
- * The metrics of a replica for Micrometer; applications use {@link
- * io.quorate.micrometer.ReplicaMetrics}.
+ * The metrics of replicas and nodes for Micrometer; applications use {@link
+ * io.quorate.micrometer.ReplicaMetrics} and {@link io.quorate.micrometer.ReplicaNodeMetrics}.
  */
 @NullMarked
 package io.quorate.micrometer;

@@ -1,0 +1,32 @@
+package io.quorate.micrometer;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.util.function.DoubleSupplier;
+
+/** Registers meters whose names begin with one prefix, and that share tags. */
+record MeterFactory(MeterRegistry registry, String prefix, Tags tags) {
+
+    MeterFactory tagged(String key, String value) {
+        return new MeterFactory(registry, prefix, tags.and(key, value));
+    }
+
+    Meter gauge(String name, String description, DoubleSupplier value) {
+        return Gauge.builder(prefix + name, value::getAsDouble)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+
+    Meter counter(String name, String description, DoubleSupplier value) {
+        // A counter holds only a weak reference to the object that it samples. So let it sample
+        // the registry, which outlives it, instead of the supplier.
+        return FunctionCounter.builder(prefix + name, registry, unused -> value.getAsDouble())
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+}
