@@ -1,7 +1,10 @@
 package io.quorate.it;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -334,6 +337,22 @@ class ArchitectureTest {
                 .haveNameMatching("io\\.netty\\..*(IoHandler|IoEventLoop|Ticker).*")
                 .orShould()
                 .accessField("io.netty.channel.ChannelOption", "RECVBUF_ALLOCATOR")
+                .check(quorate);
+    }
+
+    /** An application may have SLF4J 1.7. Only the server and the command bring their own. */
+    @Test
+    void libraryUsesNothingThatIsNewInSlf4j2() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("io.quorate.server..", "io.quorate.cli..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.slf4j.event..", "org.slf4j.spi..")
+                .orShould()
+                .accessTargetWhere(
+                        target(owner(resideInAPackage("org.slf4j")))
+                                .and(target(nameMatching("at[A-Z].*|.*ForLevel|.*Builder|.*Key"))))
                 .check(quorate);
     }
 

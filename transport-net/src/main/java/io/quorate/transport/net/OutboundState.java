@@ -4,10 +4,10 @@ import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * The part of an {@link Outbound} that is the same for blocking threads and event loops: the send
@@ -83,15 +83,17 @@ public final class OutboundState {
             backoff.reset();
         }
         long waitNanos = backoff.next();
-        LOG.atLevel(why.equals(loggedReason) ? Level.DEBUG : Level.INFO)
-                .log(
-                        "node {} has no connection to node {} at {} for {}, retries in {} ms: {}",
-                        local.handshake().node(),
-                        link.peer(),
-                        link.address(),
-                        channel,
-                        TimeUnit.NANOSECONDS.toMillis(waitNanos),
-                        why);
+        BiConsumer<String, Object[]> log = why.equals(loggedReason) ? LOG::debug : LOG::info;
+        log.accept(
+                "node {} has no connection to node {} at {} for {}, retries in {} ms: {}",
+                new Object[] {
+                    local.handshake().node(),
+                    link.peer(),
+                    link.address(),
+                    channel,
+                    TimeUnit.NANOSECONDS.toMillis(waitNanos),
+                    why
+                });
         loggedReason = why;
         disconnect(why);
         return waitNanos;
