@@ -1,9 +1,12 @@
 package io.quorate.api;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Replica} of a {@link TypedStateMachine}, with that state machine's types. A command
@@ -13,6 +16,8 @@ import java.util.function.Supplier;
  * @param <R> the type of results
  */
 public final class TypedReplica<C, R> implements AutoCloseable {
+
+    private static final int CAUSE_SECONDS_MAX = 1;
 
     private final Replica replica;
     private final TypedStateMachine<C, R> state;
@@ -41,10 +46,50 @@ public final class TypedReplica<C, R> implements AutoCloseable {
                     new ConsensusException(new ConsensusError.Invalid(e.toString()), e));
         }
         CompletableFuture<Bytes> submitted = submit.apply(encoded).toCompletableFuture();
-        CompletableFuture<R> result = submitted.thenApply(state::decodeResult);
+        CompletableFuture<R> result = new CompletableFuture<>();
+        submitted.whenComplete(
+                (bytes, failure) -> {
+                    if (failure == null) {
+                        complete(result, encoded, bytes);
+                    } else {
+                        fail(result, failure);
+                    }
+                });
         // A caller who gives up completes only the future that it has.
         result.whenComplete((value, failure) -> submitted.cancel(false));
         return result;
+    }
+
+    private void complete(CompletableFuture<R> result, Bytes command, Bytes encoded) {
+        try {
+            result.complete(state.decodeResult(encoded));
+        } catch (CommandFailedException e) {
+            failWithCause(result, command, e);
+        } catch (RuntimeException | Error e) {
+            fail(result, e);
+        }
+    }
+
+    /** The leader's result may arrive before this replica has executed the command itself. */
+    private void failWithCause(
+            CompletableFuture<R> result, Bytes command, CommandFailedException failure) {
+        RuntimeException known = state.causeOf(command, failure);
+        CompletionStage<@Nullable RuntimeException> found =
+                known == null
+                        ? replica.<@Nullable RuntimeException>read(
+                                        () -> state.causeOf(command, failure))
+                                .toCompletableFuture()
+                                .orTimeout(CAUSE_SECONDS_MAX, TimeUnit.SECONDS)
+                        : CompletableFuture.completedStage(known);
+        found.whenComplete((cause, unread) -> fail(result, failure.initCause(cause)));
+    }
+
+    /** Wraps the failure as a dependent stage does. */
+    private static void fail(CompletableFuture<?> result, Throwable failure) {
+        result.completeExceptionally(
+                failure instanceof CompletionException
+                        ? failure
+                        : new CompletionException(failure));
     }
 
     /** As {@link Replica#read(Supplier)}. The query must not return a mutable part of the state. */

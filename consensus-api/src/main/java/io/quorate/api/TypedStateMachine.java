@@ -22,10 +22,12 @@ import org.jspecify.annotations.Nullable;
  * <p>A subclass needs no synchronization: its methods and the queries of {@link Replica#read} never
  * run at the same time. It must start empty; the replica loads its snapshot and replays the log.
  *
+ * <p>For time, timers and safe upgrades, override {@link #stateMachineVersion}.
+ *
  * @param <C> the type of commands
  * @param <R> the type of results
  */
-public abstract class TypedStateMachine<C, R> implements StateMachine {
+public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
 
     private static final Bytes RETURNED = Bytes.wrap(new byte[] {0});
     private static final Bytes THROWN = Bytes.wrap(new byte[] {1});
@@ -36,7 +38,9 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
     private final Codec<C> commands;
     private final Codec<R> results;
     private final StateLock lock = new StateLock();
+    private final ThrownExceptions thrown = new ThrownExceptions(System::nanoTime);
     private volatile long lastApplied;
+    private volatile @Nullable GroupContext context;
 
     /**
      * Whether a change of the state has failed halfway, and left the state incomplete. Later reads
@@ -52,19 +56,86 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
 
     /**
      * Applies one command. State and result must depend on the commands alone: no clock, randomness
-     * or local setting.
+     * or local setting. {@link #groupContext} has the time.
      *
      * <p>To reject a command, throw a {@link RuntimeException} before changing anything; the caller
-     * gets a {@link CommandFailedException}. An {@link UncheckedIOException} or an {@link Error}
-     * stops the replica instead, since the other replicas may not have failed.
+     * gets a {@link CommandFailedException}, and the replica logs the stack trace. An {@link
+     * UncheckedIOException} or an {@link Error} stops the replica instead, since the other replicas
+     * may not have failed.
      */
     protected abstract R execute(C command);
 
     /** Writes the entire state, of at most 2 GiB. Commands and queries wait meanwhile. */
     protected abstract void save(DataOutputStream out) throws IOException;
 
-    /** Replaces the entire state with one that {@link #save} wrote. */
+    /**
+     * Replaces the entire state with one that {@link #save} wrote, perhaps in {@linkplain
+     * GroupContext#snapshotVersion another version}.
+     */
     protected abstract void load(DataInputStream in) throws IOException;
+
+    /** Returns 0 by default, which declares no version. */
+    @Override
+    public int stateMachineVersion() {
+        return 0;
+    }
+
+    /** As {@link #requiredVersionOf}, for a decoded command. Returns 0 by default. */
+    protected int versionRequiredBy(C command) {
+        return 0;
+    }
+
+    /**
+     * Applies a {@linkplain GroupContext#setTimer timer} that is due, by the rules of {@link
+     * #execute}. If this throws, the exception is logged, and the timer does not fire again.
+     */
+    protected void onGroupTimer(String name) {
+        throw new IllegalStateException("a timer was set, but onGroupTimer is not overridden");
+    }
+
+    /**
+     * The group's time, position and timers.
+     *
+     * @throws IllegalStateException if no version is declared, or no replica has started yet
+     */
+    protected final GroupContext groupContext() {
+        GroupContext attached = context;
+        if (attached == null) {
+            throw new IllegalStateException(
+                    stateMachineVersion() == 0
+                            ? "time and timers need a version: override stateMachineVersion() to return 1"
+                            : "the group's context exists only once a replica has started");
+        }
+        return attached;
+    }
+
+    @Override
+    public final void attachGroupContext(GroupContext attached) {
+        context = attached;
+    }
+
+    @Override
+    public final int requiredVersionOf(Bytes command) {
+        return versionRequiredBy(commands.decode(command));
+    }
+
+    @Override
+    public final void applyGroupTimer(String name) {
+        lock.lock();
+        try {
+            beginChange();
+            try {
+                onGroupTimer(name);
+            } catch (UncheckedIOException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                thrown.log("the timer '" + name + "'", e);
+            }
+            isBroken = false;
+        } finally {
+            lock.unlock();
+        }
+    }
 
     /**
      * Encodes a command for {@link Replica#submit} or {@link Replica#propose}.
@@ -75,14 +146,23 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
         return commands.encode(command);
     }
 
-    /** Why these bytes cannot be decoded as a command; null if they can. */
+    /** What {@link #execute} has recently thrown at this replica for a command; null if nothing. */
+    final @Nullable RuntimeException causeOf(Bytes command, CommandFailedException failure) {
+        return thrown.of(command, failure.type());
+    }
+
+    /** Why these bytes are not a valid command; null if they are one. */
     final @Nullable ConsensusError problemOf(Bytes command) {
+        C decoded;
         try {
-            commands.decode(command);
-            return null;
+            decoded = commands.decode(command);
         } catch (RuntimeException e) {
             return new ConsensusError.Invalid("the state machine cannot decode the command: " + e);
         }
+        return stateMachineVersion() == 0 && versionRequiredBy(decoded) > 0
+                ? new ConsensusError.Invalid(
+                        "the command requires a version, but stateMachineVersion() declares none")
+                : null;
     }
 
     /**
@@ -121,7 +201,7 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
             beginChange();
             List<Bytes> encoded = new ArrayList<>(decisions.size());
             for (Decision decision : decisions) {
-                encoded.add(resultOf(commands.decode(decision.command())));
+                encoded.add(resultOf(decision));
                 lastApplied = decision.position();
             }
             isBroken = false;
@@ -131,13 +211,15 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
         }
     }
 
-    private Bytes resultOf(C command) {
+    private Bytes resultOf(Decision decision) {
+        C command = commands.decode(decision.command());
         R result;
         try {
             result = execute(command);
         } catch (UncheckedIOException e) {
             throw e;
         } catch (RuntimeException e) {
+            thrown.onCommand(decision, e);
             String type = e.getClass().getName();
             return THROWN.concat(Bytes.utf8(type + " " + Objects.toString(e.getMessage(), type)));
         }

@@ -1,0 +1,48 @@
+package io.quorate.api;
+
+/**
+ * A state machine that declares its version, and so has a {@link GroupContext} with time and
+ * timers. It must start empty, or be a {@link DurableStateMachine}. A {@link TypedStateMachine} is
+ * one already.
+ *
+ * <p>With a version above 0, {@link #apply} gets one decision at a time, since each has its own
+ * time.
+ */
+public interface VersionedStateMachine extends StateMachine {
+
+    /**
+     * The version of this code, from 1 up; a constant. Raise it with each change to what commands
+     * do, or to the form of snapshots. A state machine that returns 0 declares none, and gets no
+     * context.
+     */
+    int stateMachineVersion();
+
+    /**
+     * The lowest version that applies this command correctly; 0 if every version does. The command
+     * is refused until all members have that version. From the first such command on, a replica of
+     * a lower version stops instead of applying it. Any thread may call this, so it must not read
+     * the state.
+     */
+    default int requiredVersionOf(Bytes command) {
+        return 0;
+    }
+
+    /**
+     * The lowest version that can load the snapshots of this one; a constant. Replicas below it
+     * stop at such a snapshot, as do those below {@link GroupContext#versionInUse}. So the default
+     * of 0 suits a state machine that changes the form of its snapshots only once its version is in
+     * use.
+     */
+    default int oldestSnapshotReader() {
+        return 0;
+    }
+
+    /** Receives the context when a replica starts, before any command or snapshot. */
+    default void attachGroupContext(GroupContext context) {}
+
+    /**
+     * Applies a timer that is due, by the rules of {@link #apply}. {@link #skipTo}, or {@link
+     * DurableStateMachine#commit}, follows with its position.
+     */
+    default void applyGroupTimer(String name) {}
+}
