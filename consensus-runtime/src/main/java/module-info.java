@@ -7,9 +7,11 @@ module io.quorate.runtime {
     exports io.quorate.runtime;
     exports io.quorate.runtime.core;
     exports io.quorate.runtime.generation;
+    exports io.quorate.runtime.group;
     exports io.quorate.runtime.history;
     exports io.quorate.runtime.host;
     exports io.quorate.runtime.node;
+    exports io.quorate.runtime.peer;
     exports io.quorate.runtime.repair;
     exports io.quorate.runtime.session;
     exports io.quorate.runtime.storage;

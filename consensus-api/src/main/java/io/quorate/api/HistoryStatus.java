@@ -19,38 +19,47 @@ public record HistoryStatus(Optional<String> id, List<Problem> problems) {
         problems = List.copyOf(problems);
     }
 
+    /** The problems, with what an application can do about them. */
+    public List<Concern> concerns() {
+        return problems.stream().map(Problem::concern).toList();
+    }
+
     /** The kinds of problems. Later releases may add more. */
     public enum Kind {
         /** The node has no data, and its {@link FoundingRule} is not met. */
         NOT_FOUNDED(
+                "founding",
                 "start the missing nodes; only if the group is new, and must begin without them,"
                         + " call Replica.found"),
-
         /** Nodes without a history have different member lists, quorums, or restored states. */
-        FOUNDERS_DIFFER("give all nodes the same list of members, quorums and initial state"),
-
+        FOUNDERS_DIFFER(
+                "founding", "give all nodes the same list of members, quorums and initial state"),
         /** The node has no data, and the running group has not made it a member. */
-        NOT_ADDED("call engine().changeMembership on the group's leader, to add this node"),
-
+        NOT_ADDED(
+                "member-list",
+                "add it to the running group, by admin().add or 'quorate cluster add'"),
         /** A peer belongs to another history. */
         OTHER_HISTORY(
+                "other-history",
                 "if that is a node of another group, correct the addresses. Otherwise choose the"
-                        + " history to keep, stop the other's nodes, and add them with empty"
-                        + " folders and new IDs by engine().changeMembership"),
-
+                        + " history to keep, stop the other's nodes, and replace them with empty"
+                        + " folders, by admin().replace or 'quorate cluster replace'"),
         /** A peer has another storage than the one that this history knows. */
         DATA_LOST(
-                "if that is a node of another group, correct the addresses. Otherwise remove it"
-                        + " by engine().changeMembership, and add it under a new ID"),
-
+                "other-history",
+                "if that is a node of another group, correct the addresses. Otherwise put its data"
+                        + " back, or replace it by admin().replace or 'quorate cluster replace'"),
         /** The node's list of members fits no membership that its group is known to have had. */
         MEMBER_LIST(
-                "a list changes no running group: call engine().changeMembership on the leader,"
-                        + " or restart this node with the right list");
+                "member-list",
+                "a list changes no running group: use admin() or 'quorate cluster' to add or remove"
+                        + " members, or restart this node with the right list");
 
+        private final String concern;
         private final String remedy;
 
-        Kind(String remedy) {
+        Kind(String concern, String remedy) {
+            this.concern = concern;
             this.remedy = remedy;
         }
     }
@@ -65,7 +74,11 @@ public record HistoryStatus(Optional<String> id, List<Problem> problems) {
 
         /** The description, and what an application can do about it. */
         public String message() {
-            return description + "; " + kind.remedy;
+            return concern().message();
+        }
+
+        private Concern concern() {
+            return new Concern(kind.concern, description, kind.remedy, "");
         }
     }
 }

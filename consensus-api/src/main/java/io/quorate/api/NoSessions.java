@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Passes requests straight to the engine, for a class path without a {@link ReplicaRuntime}. */
 final class NoSessions implements ReplicaRuntime.Sessions {
 
-    private static final ConsensusError MISSING =
+    static final ConsensusError MISSING =
             new ConsensusError.Invalid(
-                    "submit and elections need the module consensus-runtime; add it to the class path of every replica");
+                    "submit, elections and admin need the module consensus-runtime; add it to the class path of every replica");
 
     private final StateMachine stateMachine;
     private @Nullable ConsensusEngine engine;

@@ -1,11 +1,14 @@
 package io.quorate.api;
 
-import io.quorate.api.ReplicaAssembly.Part;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A provider's name and settings. A null name selects the only available provider. */
 record ProviderChoice(@Nullable String name, Map<String, String> settings) {
+
+    /** A provider with its checked settings. */
+    record Part<P extends Provider>(P provider, Settings settings) {}
+
     <P extends Provider> Part<P> of(String kind, Providers<P> providers) {
         P provider = name == null ? only(kind, providers) : providers.named(name);
         Settings checked = Settings.of(provider, settings);

@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.api.support.OpenParts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class Replica implements AutoCloseable {
 
     private static final long POLL_MILLIS = 5;
 
+    private final ReplicaRuntime.Group group;
     private final ConsensusEngine engine;
     private final ReplicaRuntime.Sessions sessions;
     private final Transport transport;
@@ -47,15 +49,11 @@ public final class Replica implements AutoCloseable {
     /** Empty without a {@link ReplicaRuntime}, and for a group of a {@link ReplicaNode}. */
     private final Optional<ReplicaRuntime.Gate> gate;
 
-    Replica(
-            ConsensusEngine engine,
-            ReplicaRuntime.Sessions sessions,
-            Transport transport,
-            StateMachine stateMachine,
-            OpenParts parts) {
-        this.engine = engine;
-        this.sessions = sessions;
-        this.transport = transport;
+    Replica(ReplicaRuntime.Group group, StateMachine stateMachine, OpenParts parts) {
+        this.group = group;
+        this.engine = group.engine();
+        this.sessions = group.sessions();
+        this.transport = group.transport();
         this.stateMachine = stateMachine;
         this.parts = parts;
         this.gate =
@@ -69,7 +67,7 @@ public final class Replica implements AutoCloseable {
      *
      * @param self this replica's ID
      * @param members all replicas, including this one. The list founds the group, and must be the
-     *     same on each; later, only {@link ConsensusEngine#changeMembership} changes the members
+     *     same on each; later, only {@link #admin} changes the members
      * @param folder the directory for its log, which nothing else may use; created if it is missing
      * @param stateMachine the state to replicate
      */
@@ -274,7 +272,17 @@ public final class Replica implements AutoCloseable {
         return transport.links();
     }
 
-    /** The engine, for status, events, membership changes and snapshots. */
+    /** The operations on this replica's group: its members, its leader, its engine and more. */
+    public GroupAdmin admin() {
+        return group.admin();
+    }
+
+    /** The lasting problems that this replica knows of, and that need a person. Never blocks. */
+    public List<Concern> concerns() {
+        return group.concerns();
+    }
+
+    /** The engine, for its status and its events. */
     public ConsensusEngine engine() {
         return engine;
     }

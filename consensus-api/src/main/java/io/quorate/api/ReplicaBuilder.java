@@ -1,12 +1,16 @@
 package io.quorate.api;
 
-import io.quorate.api.ReplicaAssembly.Part;
+import io.quorate.api.ProviderChoice.Part;
+import io.quorate.api.support.OpenParts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.UUID;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,20 +151,53 @@ public final class ReplicaBuilder {
         SettingProblem.refuse(
                 transports.provider().fileProblems(transports.settings(), cluster, self));
         checkAddresses(self, members.members(), transports.provider());
-        return new ReplicaAssembly(
-                        cluster,
-                        self,
+        ReplicaRuntime.ReplicaPlan plan =
+                new ReplicaRuntime.ReplicaPlan(
+                        new StorageContext(
+                                cluster,
+                                self,
+                                engines.provider().name(),
+                                folder,
+                                storages.settings()),
                         members,
                         founding,
-                        folder,
                         stateMachine,
-                        engines,
+                        engines.provider(),
+                        engines.settings(),
                         Optional.ofNullable(factory),
-                        transports,
-                        storages,
-                        new ReplicaAssembly.Limits(engineLimits, transportLimits, submitLimits),
-                        List.copyOf(listeners))
-                .start();
+                        storages.provider(),
+                        transports.provider(),
+                        connector(transports, engines.provider().protocolVersion()),
+                        engineLimits,
+                        submitLimits,
+                        List.copyOf(listeners));
+        return OpenParts.open(parts -> new Replica(parts.add(start(plan)), stateMachine, parts));
+    }
+
+    private static ReplicaRuntime.Group start(ReplicaRuntime.ReplicaPlan plan) {
+        Optional<ReplicaRuntime> runtime = ServiceLoader.load(ReplicaRuntime.class).findFirst();
+        return runtime.isPresent() ? runtime.get().startReplica(plan) : PlainGroup.start(plan);
+    }
+
+    private BiFunction<UUID, String, Transport> connector(
+            Part<TransportProvider> transports, int protocolVersion) {
+        String address = members.member(self).orElseThrow().address();
+        return (incarnation, firstEngine) ->
+                transports
+                        .provider()
+                        .create(
+                                new TransportContext(
+                                        new Handshake(
+                                                cluster,
+                                                self,
+                                                incarnation,
+                                                firstEngine,
+                                                protocolVersion,
+                                                transportLimits.payloadBytesMax()),
+                                        address,
+                                        members.members(),
+                                        transportLimits,
+                                        transports.settings()));
     }
 
     static void checkAddresses(NodeId self, List<Member> members, TransportProvider transports) {

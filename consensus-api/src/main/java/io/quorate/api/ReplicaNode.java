@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.api.support.OpenParts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -212,16 +213,7 @@ public final class ReplicaNode implements AutoCloseable {
             int number, StateMachine stateMachine, Supplier<ReplicaRuntime.Group> opening) {
         ReplicaRuntime.Group group = openRepaired(number, opening);
         OpenParts parts = new OpenParts();
-        Open entry =
-                new Open(
-                        new Replica(
-                                group.engine(),
-                                group.sessions(),
-                                group.transport(),
-                                stateMachine,
-                                parts),
-                        group,
-                        parts);
+        Open entry = new Open(new Replica(group, stateMachine, parts), group, parts);
         parts.add(group);
         parts.add(() -> open.remove(number, entry));
         open.put(number, entry);

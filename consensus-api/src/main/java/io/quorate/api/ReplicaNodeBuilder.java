@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.ReplicaAssembly.Part;
+import io.quorate.api.ProviderChoice.Part;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -11,30 +11,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the module {@code consensus-runtime} adds to a {@link Replica}: its history, sessions, and
- * the repair of logs. Each of Quorate's engines depends on that module. Applications neither call
- * nor implement this interface, and it may change in any release.
+ * What the module {@code consensus-runtime} adds to a {@link Replica}: its history, sessions,
+ * operations, and the repair of logs. Each of Quorate's engines depends on that module.
+ * Applications neither call nor implement this interface, and it may change in any release.
  */
 public interface ReplicaRuntime {
 
-    /**
-     * Creates the transport of a replica, behind the gate that keeps other histories out.
-     *
-     * @param transports creates the transport, given the value for {@link Handshake#incarnation}
-     */
-    Gate gate(
-            StorageContext context,
-            Storage storage,
-            List<Member> members,
-            EngineProvider engine,
-            Settings settings,
-            FoundingRule rule,
-            Function<UUID, Transport> transports);
+    /** Opens the storage and the transport of a replica, after any repair, and starts it. */
+    Group startReplica(ReplicaPlan plan);
 
     /**
      * Creates the {@link Sessions} of a replica whose engine will be created with {@code context}.
@@ -58,6 +46,45 @@ public interface ReplicaRuntime {
      * it.
      */
     Node startNode(NodePlan plan);
+
+    /**
+     * The configuration of a replica, after {@link ReplicaBuilder} has checked it.
+     *
+     * @param storageContext names the cluster, the node, the engine and the folder
+     * @param transports creates the transport, given two values for its handshake: {@link
+     *     Handshake#incarnation} and an engine name
+     */
+    record ReplicaPlan(
+            StorageContext storageContext,
+            Membership members,
+            FoundingRule founding,
+            StateMachine stateMachine,
+            EngineProvider engine,
+            Settings engineSettings,
+            Optional<EngineFactory> engineFactory,
+            StorageProvider storage,
+            TransportProvider transport,
+            BiFunction<UUID, String, Transport> transports,
+            EngineLimits engineLimits,
+            SubmitLimits submitLimits,
+            List<EngineListener> listeners) {
+
+        /** The context for the engine, on the parts that were opened for it. */
+        public EngineContext context(Storage opened, Transport connected, Membership initial) {
+            return new EngineContext(
+                    storageContext.cluster(),
+                    0,
+                    0,
+                    storageContext.node(),
+                    initial,
+                    connected,
+                    opened,
+                    stateMachine,
+                    engineLimits,
+                    engineSettings,
+                    UUID.randomUUID().getLeastSignificantBits());
+        }
+    }
 
     /**
      * The configuration of a node, after {@link ReplicaNodeBuilder} has checked it.
@@ -147,7 +174,7 @@ public interface ReplicaRuntime {
         void close();
     }
 
-    /** An open group of a {@link Node}. */
+    /** A running replica: one on its own, or an open group of a {@link Node}. */
     interface Group extends AutoCloseable {
         ConsensusEngine engine();
 
@@ -155,6 +182,16 @@ public interface ReplicaRuntime {
 
         /** The transport as the group sees it. */
         Transport transport();
+
+        /** As {@link Replica#admin}. */
+        default GroupAdmin admin() {
+            throw NoSessions.MISSING.asException();
+        }
+
+        /** As {@link Replica#concerns}. */
+        default List<Concern> concerns() {
+            return List.of();
+        }
 
         boolean isAsleep();
 

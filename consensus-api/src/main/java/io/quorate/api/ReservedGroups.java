@@ -56,5 +56,17 @@ public final class ReservedGroups {
     /** The handshake in which nodes compare their histories, before any other envelope counts. */
     public static final int HISTORY = REPAIR + 6;
 
+    /** The {@link #CALLS} of all groups of a {@link ReplicaNode}. */
+    public static final int HOSTED_CALLS = REPAIR + 7;
+
+    /** The requests of a replica that has lost its data, for a state to join again from. */
+    public static final int REJOIN = REPAIR + 8;
+
+    /**
+     * Requests between the replicas of group 0 that are not for its engine, such as an operator's.
+     * Each further group has the next number.
+     */
+    public static final int CALLS = 1 << 17;
+
     private ReservedGroups() {}
 }

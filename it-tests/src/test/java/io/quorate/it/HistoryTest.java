@@ -46,8 +46,7 @@ class HistoryTest {
 
             assertThat(group.replica(1).history().problems())
                     .singleElement()
-                    .satisfies(
-                            problem -> assertThat(problem.message()).contains("changeMembership"));
+                    .satisfies(problem -> assertThat(problem.message()).contains("admin()"));
             assertThat(group.commandsAt(1)).containsExactly("a");
             awaitProblem(group.replica(3)::history, Kind.NOT_ADDED);
 

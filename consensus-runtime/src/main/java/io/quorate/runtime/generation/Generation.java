@@ -56,7 +56,8 @@ public record Generation(
                 && start == other.start;
     }
 
-    void writeTo(DataOutputStream out) throws IOException {
+    /** Internal. */
+    public void writeTo(DataOutputStream out) throws IOException {
         out.writeInt(number);
         out.writeUTF(engine);
         Fields.settings(out, settings);
@@ -69,7 +70,8 @@ public record Generation(
         out.writeUTF(origin);
     }
 
-    static Generation readFrom(DataInputStream in) throws IOException {
+    /** Internal. */
+    public static Generation readFrom(DataInputStream in) throws IOException {
         return new Generation(
                 in.readInt(),
                 in.readUTF(),

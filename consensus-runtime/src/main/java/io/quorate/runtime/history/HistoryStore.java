@@ -269,7 +269,7 @@ public final class HistoryStore {
             throw new ConsensusError.Invalid(
                             ("node %s has run without peers, and its list of members now has other"
                                             + " voters; start it once with only itself, and then"
-                                            + " add the others by engine().changeMembership or"
+                                            + " add the others by admin().add or"
                                             + " 'quorate cluster add'")
                                     .formatted(self.node()))
                     .asException();

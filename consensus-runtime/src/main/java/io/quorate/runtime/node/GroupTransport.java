@@ -44,6 +44,7 @@ final class GroupTransport implements Transport {
     private final LongSupplier applied;
     private volatile @Nullable EnvelopeListener engine;
     private volatile @Nullable EnvelopeListener submit;
+    private volatile @Nullable EnvelopeListener calls;
 
     /** Guarded by this. */
     private List<Member> members = List.of();
@@ -66,21 +67,21 @@ final class GroupTransport implements Transport {
                 "group %d gets a message of group %d",
                 group,
                 frame.group());
-        boolean isSubmit = outer.group() == ReservedGroups.HOSTED_SUBMIT;
-        EnvelopeListener listener = isSubmit ? submit : engine;
+        int number = innerNumber(outer.group());
+        EnvelopeListener listener = listenerOf(number);
         if (listener == null || !admits(outer.from(), frame)) {
             return;
         }
         Envelope inner =
                 new Envelope(
                         outer.cluster(),
-                        isSubmit ? ReservedGroups.SUBMIT : group,
+                        number,
                         outer.generation(),
                         outer.from(),
                         outer.to(),
                         outer.kind(),
                         frame.message());
-        if (!isSubmit) {
+        if (number == group) {
             owner.onEngineMessage();
         }
         if (listener.isPrompt()) {
@@ -88,6 +89,31 @@ final class GroupTransport implements Transport {
         } else {
             owner.runBlocking(() -> listener.onEnvelope(channel, inner));
         }
+    }
+
+    private int innerNumber(int outer) {
+        return switch (outer) {
+            case ReservedGroups.HOSTED_SUBMIT -> ReservedGroups.SUBMIT;
+            case ReservedGroups.HOSTED_CALLS -> ReservedGroups.CALLS + group;
+            default -> group;
+        };
+    }
+
+    private static int outerNumber(int inner) {
+        if (inner == ReservedGroups.SUBMIT) {
+            return ReservedGroups.HOSTED_SUBMIT;
+        }
+        return inner >= ReservedGroups.CALLS
+                ? ReservedGroups.HOSTED_CALLS
+                : ReservedGroups.HOSTED_ENGINES;
+    }
+
+    private @Nullable EnvelopeListener listenerOf(int inner) {
+        return switch (outerNumber(inner)) {
+            case ReservedGroups.HOSTED_SUBMIT -> submit;
+            case ReservedGroups.HOSTED_CALLS -> calls;
+            default -> engine;
+        };
     }
 
     private boolean admits(NodeId from, Frame frame) {
@@ -100,8 +126,7 @@ final class GroupTransport implements Transport {
 
     @Override
     public boolean send(Channel channel, Envelope inner) {
-        boolean isSubmit = inner.group() == ReservedGroups.SUBMIT;
-        if (isSubmit) {
+        if (inner.group() == ReservedGroups.SUBMIT) {
             owner.onSubmit();
         }
         if (isClosed || !admission.maySendTo(inner.to())) {
@@ -113,7 +138,7 @@ final class GroupTransport implements Transport {
                 channel,
                 new Envelope(
                         inner.cluster(),
-                        isSubmit ? ReservedGroups.HOSTED_SUBMIT : ReservedGroups.HOSTED_ENGINES,
+                        outerNumber(inner.group()),
                         inner.generation(),
                         inner.from(),
                         inner.to(),
@@ -127,9 +152,8 @@ final class GroupTransport implements Transport {
     }
 
     /**
-     * Removes the listener, without waiting for a delivery that is under way. Both listeners, the
-     * {@code GenerationRouter} and the one for submitted commands, refuse late deliveries
-     * themselves.
+     * Removes the listener, without waiting for a delivery that is under way. The group's listeners
+     * refuse late deliveries themselves.
      */
     @Override
     public void unlisten(int number) {
@@ -137,10 +161,10 @@ final class GroupTransport implements Transport {
     }
 
     private void setListener(int number, @Nullable EnvelopeListener listener) {
-        if (number == ReservedGroups.SUBMIT) {
-            submit = listener;
-        } else {
-            engine = listener;
+        switch (outerNumber(number)) {
+            case ReservedGroups.HOSTED_SUBMIT -> submit = listener;
+            case ReservedGroups.HOSTED_CALLS -> calls = listener;
+            default -> engine = listener;
         }
     }
 
@@ -192,5 +216,6 @@ final class GroupTransport implements Transport {
         isClosed = true;
         engine = null;
         submit = null;
+        calls = null;
     }
 }

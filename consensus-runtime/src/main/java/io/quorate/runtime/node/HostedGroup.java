@@ -1,23 +1,28 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.GroupAdmin;
 import io.quorate.api.Membership;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.session.ReplicaSessions;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open group on a node with many groups. It has the same sessions and switchable engine as a
- * replica that runs on its own, but runs them on the node's shared storage, transport and threads.
+ * An open group on a node with many groups. It is the same {@link Group} as that of a replica on
+ * its own, but runs on the node's shared storage, transport and threads.
  */
 final class HostedGroup implements ReplicaRuntime.Group {
     private final int number;
@@ -27,6 +32,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private final SharedHost host;
     private final GroupStorage storage;
     private final GroupTransport transport;
+    private final Group group;
     private final ReplicaSessions sessions;
     private final SwitchableEngine engine;
     private final Consumer<HostedGroup> onClosed;
@@ -72,24 +78,19 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         settings.of(founding),
                         node.environment().random().getAsLong(),
                         Optional.of(host));
-        this.sessions =
-                new ReplicaSessions(
-                        context,
-                        node.plan().submitLimits(),
-                        host.lanes(),
-                        node.environment().wallMillis());
-        this.engine =
-                SwitchableEngine.create(
-                        context.withStateMachine(sessions.stateMachine()),
-                        founding.engine(),
-                        settings.engines());
+        this.group =
+                GroupBuilder.of(context, founding.engine(), settings.engines())
+                        .sessions(node.plan().submitLimits())
+                        .clock(node.environment().wallMillis())
+                        .build();
+        this.sessions = group.sessions().orElseThrow();
+        this.engine = (SwitchableEngine) group.engine();
     }
 
     /** Recovers the replica. If that fails, the group is closed. */
     void start() {
         try {
-            engine.start();
-            sessions.start(engine);
+            group.start();
         } catch (RuntimeException | Error e) {
             close();
             throw e;
@@ -133,6 +134,16 @@ final class HostedGroup implements ReplicaRuntime.Group {
     }
 
     @Override
+    public GroupAdmin admin() {
+        return group.admin();
+    }
+
+    @Override
+    public List<Concern> concerns() {
+        return group.concerns();
+    }
+
+    @Override
     public boolean isAsleep() {
         return host.asleep().isPresent();
     }
@@ -173,8 +184,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
             return;
         }
         try {
-            engine.close();
-            sessions.close();
+            group.close();
             synchronized (this) {
                 if (deliveries != null) {
                     deliveries.close();

@@ -99,6 +99,7 @@ final class NodeLoop {
                 (channel, envelope) -> onLoop(() -> receive(envelope)));
         listenToRecorded(ReservedGroups.HOSTED_ENGINES, this::route);
         listenToRecorded(ReservedGroups.HOSTED_SUBMIT, this::route);
+        listenToRecorded(ReservedGroups.HOSTED_CALLS, this::route);
         onLoop(this::tick);
     }
 

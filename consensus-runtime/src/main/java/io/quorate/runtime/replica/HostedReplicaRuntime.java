@@ -3,30 +3,18 @@ package io.quorate.runtime.replica;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineFactory;
 import io.quorate.api.EngineProvider;
-import io.quorate.api.FoundingRule;
-import io.quorate.api.Member;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.Settings;
-import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.Transport;
 import io.quorate.runtime.generation.Engines;
-import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
-import io.quorate.runtime.history.GroupSettings;
-import io.quorate.runtime.history.HistoryGate;
-import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.group.Group;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.session.ReplicaSessions;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.function.Function;
 
 /** The {@link ReplicaRuntime} on real threads, clocks and files. */
 public final class HostedReplicaRuntime implements ReplicaRuntime {
@@ -35,21 +23,15 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
     public HostedReplicaRuntime() {}
 
     @Override
-    public Gate gate(
-            StorageContext context,
-            Storage storage,
-            List<Member> members,
-            EngineProvider engine,
-            Settings settings,
-            FoundingRule rule,
-            Function<UUID, Transport> transports) {
-        Set<Integer> logs = StoredEngines.read(context.engine(), storage::note, 0).byLog().keySet();
-        HistoryStore store = HistoryStore.ofGroup(context.node(), storage, logs, false);
-        return HistoryGate.withThread(
-                new HistoryGate.Setup(
-                        context.cluster(), members, GroupSettings.of(engine, settings), rule),
-                store,
-                transports);
+    public Group startReplica(ReplicaPlan plan) {
+        return new ReplicaStart(
+                        plan,
+                        repair(
+                                plan.engine(),
+                                plan.engineFactory(),
+                                plan.storage(),
+                                plan.storageContext()))
+                .start();
     }
 
     @Override

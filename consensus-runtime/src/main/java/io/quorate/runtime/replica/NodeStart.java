@@ -14,6 +14,7 @@ import io.quorate.runtime.node.NodeEnvironment;
 import io.quorate.runtime.node.SharedRepair;
 import io.quorate.runtime.repair.Repair;
 import io.quorate.runtime.repair.RepairableGroup;
+import io.quorate.runtime.repair.RepairedStart;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.LogFormats;
 import io.quorate.runtime.storage.RepairableStorage;
@@ -21,6 +22,7 @@ import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeStart {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
-
-    /**
-     * The most attempts to start. One repair may not suffice, since more damage may appear during
-     * it.
-     */
-    private static final int ATTEMPTS_MAX = 8;
 
     private final ReplicaRuntime.NodePlan plan;
     private final StorageContext context;
@@ -65,25 +61,12 @@ final class NodeStart {
 
     GroupNode start() {
         try {
-            return startRepaired();
+            boolean repairs = context.settings().bool(WalStorageProvider.REPAIR);
+            return RepairedStart.run(
+                    this::startOnce, repairs ? Optional.of(this::repair) : Optional.empty());
         } catch (RuntimeException | Error e) {
             environment.lanes().close();
             throw e;
-        }
-    }
-
-    private GroupNode startRepaired() {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return startOnce();
-            } catch (ConsensusException e) {
-                if (!(e.error() instanceof ConsensusError.Corrupt damage)
-                        || !context.settings().bool(WalStorageProvider.REPAIR)
-                        || attempt == ATTEMPTS_MAX) {
-                    throw e;
-                }
-                repair(damage);
-            }
         }
     }
 

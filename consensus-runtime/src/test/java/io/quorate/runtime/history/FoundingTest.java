@@ -197,7 +197,7 @@ class FoundingTest {
         rig.start(MAJORITY, "a2", "a3");
         assertThat(rig.node("a2").logged)
                 .singleElement()
-                .satisfies(waits -> assertThat(waits.message()).contains("changeMembership"));
+                .satisfies(waits -> assertThat(waits.message()).contains("admin()"));
         assertThat(first.gate.links()).isEmpty();
 
         rig.stop("a1", "a2", "a3");

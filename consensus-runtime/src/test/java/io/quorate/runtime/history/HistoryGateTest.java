@@ -106,7 +106,7 @@ class HistoryGateTest {
                 .satisfies(
                         problem ->
                                 assertThat(problem.message())
-                                        .contains("[1]", "[1, 2, 3]", "changeMembership"));
+                                        .contains("[1]", "[1, 2, 3]", "admin()"));
         rig.pass(SETTLE);
         assertThat(rig.passes("a1", "a2")).isTrue();
         assertThat(shortened.problems()).containsExactly(Kind.MEMBER_LIST);

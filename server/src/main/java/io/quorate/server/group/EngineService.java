@@ -4,6 +4,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.StateMachine;
+import io.quorate.runtime.group.Group;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.lifecycle.NodeService;
@@ -23,18 +24,24 @@ final class EngineService implements NodeService {
     private final Rebuild rebuild;
     private final Optional<StateMachine> machine;
     private final ConsensusEngine engine;
+
+    /** Empty on a standalone node, which has only an engine. */
+    private final Optional<Group> group;
+
     private final MissingPrograms programs;
     private final StopSignal stop;
 
     EngineService(
             NodeConfig config,
             ConsensusEngine engine,
+            Optional<Group> group,
             Optional<StateMachine> machine,
             MissingPrograms programs,
             StopSignal stop) {
         this.rebuild = new Rebuild(config.dataDirectory());
         this.machine = machine;
         this.engine = engine;
+        this.group = group;
         this.programs = programs;
         this.stop = stop;
     }
@@ -53,7 +60,7 @@ final class EngineService implements NodeService {
                         failed(event);
                     }
                 });
-        engine.start();
+        group.ifPresentOrElse(Group::start, engine::start);
         machine.ifPresent(started -> rebuild.finishWith(started, engine));
     }
 
@@ -76,6 +83,6 @@ final class EngineService implements NodeService {
 
     @Override
     public void stop() {
-        engine.close();
+        group.ifPresentOrElse(Group::close, engine::close);
     }
 }

@@ -5,6 +5,7 @@ import io.micronaut.context.annotation.Factory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
@@ -15,6 +16,8 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
@@ -77,31 +80,42 @@ final class GroupFactory {
     @Singleton
     @Replicated
     @Bean(preDestroy = "close")
-    SwitchableEngine engine(
+    Group group(
             NodeConfig config,
             HistoryGate transport,
             StoredGroup stored,
             Engines engines,
             StateMachine machine) {
         String first = stored.firstEngine();
-        SwitchableEngine engine =
-                SwitchableEngine.create(
-                        new EngineContext(
-                                config.cluster(),
-                                ReservedGroups.SERVER_STATE,
-                                0,
-                                config.self(),
-                                transport.initialMembers(),
-                                transport,
-                                stored.storage(),
-                                machine,
-                                config.engineLimits(),
-                                Settings.of(engines.needed(first), config.engineSettings(first)),
-                                Objects.hash(stored.storage().incarnation(), System.nanoTime())),
-                        first,
-                        engines);
-        transport.guard(() -> engine.status().membership(), engine::stopFor);
-        return engine;
+        Group group =
+                GroupBuilder.of(
+                                new EngineContext(
+                                        config.cluster(),
+                                        ReservedGroups.SERVER_STATE,
+                                        0,
+                                        config.self(),
+                                        transport.initialMembers(),
+                                        transport,
+                                        stored.storage(),
+                                        machine,
+                                        config.engineLimits(),
+                                        Settings.of(
+                                                engines.needed(first),
+                                                config.engineSettings(first)),
+                                        Objects.hash(
+                                                stored.storage().incarnation(), System.nanoTime())),
+                                first,
+                                engines)
+                        .addresses(Providers.transports().named(config.transport())::addressProblem)
+                        .build();
+        transport.guard(() -> group.engine().status().membership(), group::stopFor);
+        return group;
+    }
+
+    @Singleton
+    @Replicated
+    SwitchableEngine engine(Group group) {
+        return (SwitchableEngine) group.engine();
     }
 
     @Singleton

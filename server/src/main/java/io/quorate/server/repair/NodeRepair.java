@@ -12,6 +12,7 @@ import io.quorate.kv.KvStoreProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.repair.RepairableGroup;
+import io.quorate.runtime.repair.RepairedStart;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
@@ -19,6 +20,7 @@ import io.quorate.server.digest.Rebuild;
 import io.quorate.server.observe.RepairProbes;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,12 +35,6 @@ import org.slf4j.LoggerFactory;
 public final class NodeRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRepair.class);
-
-    /**
-     * The most attempts to start. The store, the log and the snapshot may each need a repair, and
-     * more damage may appear meanwhile.
-     */
-    private static final int ATTEMPTS_MAX = 8;
 
     /** Opens the parts of the node that a repair needs. */
     public interface Parts extends RepairableGroup.Connector {
@@ -137,19 +133,12 @@ public final class NodeRepair {
     }
 
     private <T> T withRepairs(Supplier<T> action, Consumer<ConsensusError.Corrupt> repair) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return action.get();
-            } catch (ConsensusException e) {
-                if (!(e.error() instanceof ConsensusError.Corrupt damage)
-                        || !isOn(config)
-                        || attempt == ATTEMPTS_MAX) {
-                    throw e;
-                }
-                probes.start();
-                repair.accept(damage);
-            }
-        }
+        Consumer<ConsensusError.Corrupt> withProbes =
+                damage -> {
+                    probes.start();
+                    repair.accept(damage);
+                };
+        return RepairedStart.run(action, Optional.of(withProbes).filter(any -> isOn(config)));
     }
 
     private void repair(ConsensusError.Corrupt damage) {

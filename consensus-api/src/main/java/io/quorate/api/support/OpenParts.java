@@ -1,21 +1,40 @@
-package io.quorate.api;
+package io.quorate.api.support;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the open parts of a replica, and closes them in the reverse order of their opening. */
-final class OpenParts implements AutoCloseable {
+/**
+ * Holds the open parts of a replica, and closes them in the reverse order of their opening.
+ * Internal.
+ */
+public final class OpenParts implements AutoCloseable {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
+    /** Lets {@code opening} open parts, and closes them if it fails. */
+    public static <T> T open(Function<OpenParts, T> opening) {
+        OpenParts parts = new OpenParts();
+        try {
+            return opening.apply(parts);
+        } catch (RuntimeException | Error e) {
+            try {
+                parts.close();
+            } catch (RuntimeException closing) {
+                e.addSuppressed(closing);
+            }
+            throw e;
+        }
+    }
+
     /** Takes ownership of a part that has just been opened. */
-    synchronized <T extends AutoCloseable> T add(T part) {
+    public synchronized <T extends AutoCloseable> T add(T part) {
         open.push(part);
         return part;
     }
 
-    synchronized boolean areOpen() {
+    public synchronized boolean areOpen() {
         return !open.isEmpty();
     }
 

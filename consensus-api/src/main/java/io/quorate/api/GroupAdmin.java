@@ -1,0 +1,70 @@
+package io.quorate.api;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The operations on a running group, as {@code quorate cluster} has them. They work at any replica:
+ * it forwards to the leader what only a leader can do, and retries through elections.
+ *
+ * <p>No method blocks. A stage fails with a {@link ConsensusException}. After {@link
+ * ConsensusError.Timeout} or {@link ConsensusError.LeadershipLost} the operation may have taken
+ * effect. Each can be repeated then, and does nothing if the group is already as it should be.
+ *
+ * <p>Applications do not implement this interface; later releases may add methods.
+ */
+public interface GroupAdmin {
+
+    /** How long {@link #add}, {@link #promote} and {@link #replace} wait for a node to catch up. */
+    Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(10);
+
+    /** The members, as the leader has them. */
+    CompletionStage<Membership> members();
+
+    /**
+     * Adds a member. It joins as a learner, so the group needs no more nodes for a majority than
+     * before. A voter is then {@linkplain #promote promoted}.
+     *
+     * <p>Start the new replica before or after this call, with an empty folder, and with a list
+     * that has the present members and itself.
+     */
+    CompletionStage<Membership> add(Member member);
+
+    /**
+     * Makes a learner a voter, once it has caught up. If it has not within {@link
+     * #CATCH_UP_TIMEOUT}, or the stage's future is cancelled, it stays a learner.
+     */
+    CompletionStage<Membership> promote(NodeId node);
+
+    /** Makes a voter a learner, unless too few of the other voters are up. */
+    CompletionStage<Membership> demote(NodeId node);
+
+    /** Removes a member, unless too few of the other voters are up. Stop its replica afterwards. */
+    CompletionStage<Membership> remove(NodeId node);
+
+    /**
+     * Replaces a member that has lost its data, under the same ID and address. Its replica must be
+     * stopped. The member is demoted; start it then with an empty folder. It fetches a snapshot
+     * from the leader, and is {@linkplain #promote promoted}. A {@link ReplicaNode} cannot be
+     * replaced in this way: move its groups to a node with a new ID.
+     */
+    CompletionStage<Membership> replace(NodeId node);
+
+    /** Lets another voter lead: the one with the longest log. */
+    CompletionStage<Void> transferLeadership();
+
+    /** Lets the given voter lead. */
+    CompletionStage<Void> transferLeadership(NodeId target);
+
+    /** Makes this replica take a snapshot, and completes with its position. */
+    CompletionStage<Long> snapshot();
+
+    /**
+     * Changes the engine of the running group. All members must be up, and have that engine on
+     * their class paths. Commands and reads wait for a moment.
+     *
+     * @param settings settings of the new engine for all members, such as quorums
+     */
+    CompletionStage<Void> changeEngine(String engine, Map<String, String> settings);
+}

@@ -1,0 +1,287 @@
+package io.quorate.runtime.group;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.GroupAdmin;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.generation.EngineChange;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.peer.PeerCalls;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The {@link GroupAdmin} of a group: each of its methods as a sequence of {@link Operations}. */
+final class Administration implements GroupAdmin {
+
+    /** How long a change of the members is repeated while other changes get in its way. */
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A learner with a smaller lag counts as caught up. The engine then waits for the rest. */
+    private static final long LAG_MAX = 1_000;
+
+    /** A member that has not answered its leader for this long counts as stopped. */
+    private static final Duration SILENCE = Duration.ofSeconds(3);
+
+    /** The leader counts time in ticks, so a contact may be older than it reports. */
+    private static final long CONTACT_MARGIN_MILLIS = 500;
+
+    private final Group group;
+    private final Operations operations;
+    private final Polls polls;
+
+    Administration(Group group, Polls polls) {
+        this.group = group;
+        this.operations = group.operations();
+        this.polls = polls;
+    }
+
+    Group group() {
+        return group;
+    }
+
+    @Override
+    public CompletionStage<Membership> members() {
+        return operations.view().thenApply(GroupView::membership);
+    }
+
+    @Override
+    public CompletionStage<Membership> add(Member member) {
+        CompletionStage<Membership> added = edit(present -> withNew(present, member));
+        return member.isVoter() ? promoteAfter(added, member.id()) : added;
+    }
+
+    private static List<Member> withNew(Membership present, Member member) {
+        Optional<Member> known = present.member(member.id());
+        if (known.isEmpty()) {
+            return with(present, as(member, Member.Role.LEARNER));
+        }
+        if (!known.get().address().equals(member.address())) {
+            throw invalid(
+                    "node " + member.id() + " is a member already, at " + known.get().address());
+        }
+        return present.members();
+    }
+
+    @Override
+    public CompletionStage<Membership> promote(NodeId node) {
+        return promoteAfter(members(), node);
+    }
+
+    @Override
+    public CompletionStage<Membership> demote(NodeId node) {
+        return setRole(node, Member.Role.LEARNER);
+    }
+
+    @Override
+    public CompletionStage<Membership> remove(NodeId node) {
+        return edit(present -> without(present, node));
+    }
+
+    @Override
+    public CompletionStage<Membership> replace(NodeId node) {
+        if (group.context().host().isPresent()) {
+            return CompletableFuture.failedStage(
+                    invalid(
+                            "a ReplicaNode that has lost its data needs a new ID: remove node "
+                                    + node
+                                    + " from the group, and let the new node join"));
+        }
+        return promoteAfter(requireStopped(node).thenCompose(stopped -> demote(node)), node);
+    }
+
+    /** Fails for a voter that answers its leader. A learner may be left from an earlier call. */
+    private CompletionStage<GroupView> requireStopped(NodeId node) {
+        long startNanos = polls.nanoTime();
+        return polls.until(
+                CHANGE_TIMEOUT,
+                () ->
+                        operations
+                                .view()
+                                .thenApply(
+                                        view -> {
+                                            if (!member(view.membership(), node).isVoter()) {
+                                                return Optional.of(view);
+                                            }
+                                            if (hasAnsweredSince(startNanos, view, node)) {
+                                                throw invalid(
+                                                        "node "
+                                                                + node
+                                                                + " runs and has its data; to replace it, stop it first");
+                                            }
+                                            return Optional.of(view)
+                                                    .filter(
+                                                            any ->
+                                                                    polls.nanoTime() - startNanos
+                                                                            >= SILENCE.toNanos());
+                                        }),
+                () -> timeout(CHANGE_TIMEOUT, "the leader does not answer"));
+    }
+
+    /** Promotes a node after {@code before}. Cancelling the result ends the wait for the node. */
+    private CompletionStage<Membership> promoteAfter(CompletionStage<?> before, NodeId node) {
+        CompletableFuture<Long> startNanos =
+                before.thenApply(done -> polls.nanoTime()).toCompletableFuture();
+        return polls.until(
+                CATCH_UP_TIMEOUT,
+                () -> startNanos.thenCompose(start -> promoteIfCaughtUp(node, start)),
+                () ->
+                        timeout(
+                                CATCH_UP_TIMEOUT,
+                                "node "
+                                        + node
+                                        + " has not caught up, and stays a learner: is it running?"));
+    }
+
+    private CompletionStage<Optional<Membership>> promoteIfCaughtUp(NodeId node, long startNanos) {
+        return operations
+                .view()
+                .thenCompose(
+                        view ->
+                                member(view.membership(), node).isVoter()
+                                                || hasCaughtUp(view, node, startNanos)
+                                        ? setRole(node, Member.Role.VOTER).thenApply(Optional::of)
+                                        : CompletableFuture.completedStage(Optional.empty()));
+    }
+
+    /**
+     * Earlier answers do not count: they may be those of a process that has lost its data since.
+     */
+    private boolean hasCaughtUp(GroupView view, NodeId node, long startNanos) {
+        return hasAnsweredSince(startNanos, view, node)
+                && view.peer(node)
+                        .filter(peer -> peer.sinceContactMillis() < SILENCE.toMillis())
+                        .filter(peer -> peer.matched() >= Math.max(0, view.decided() - LAG_MAX))
+                        .isPresent();
+    }
+
+    private boolean hasAnsweredSince(long startNanos, GroupView view, NodeId node) {
+        long millis =
+                TimeUnit.NANOSECONDS.toMillis(polls.nanoTime() - startNanos)
+                        - CONTACT_MARGIN_MILLIS;
+        return node.equals(view.node())
+                || view.peer(node)
+                        .map(EngineStatus.Peer::sinceContactMillis)
+                        .filter(age -> age >= 0 && age < millis)
+                        .isPresent();
+    }
+
+    private CompletionStage<Membership> setRole(NodeId node, Member.Role role) {
+        return edit(present -> with(present, as(member(present, node), role)));
+    }
+
+    /**
+     * Edits the members with compare-and-set. So it never undoes another operator's change, and is
+     * safe to repeat after an unknown outcome.
+     */
+    private CompletionStage<Membership> edit(Function<Membership, List<Member>> edit) {
+        return polls.until(
+                CHANGE_TIMEOUT,
+                () ->
+                        members()
+                                .thenCompose(
+                                        present ->
+                                                change(
+                                                        present,
+                                                        new MembershipChange(
+                                                                present.version(),
+                                                                edit.apply(present)))),
+                () -> timeout(CHANGE_TIMEOUT, "the change of the members is not decided yet"));
+    }
+
+    private CompletionStage<Optional<Membership>> change(
+            Membership present, MembershipChange change) {
+        if (change.members().equals(present.members())) {
+            return CompletableFuture.completedStage(Optional.of(present));
+        }
+        return operations
+                .changeMembers(change)
+                .thenApply(Optional::of)
+                .exceptionally(Administration::retryIfUndecided);
+    }
+
+    private static <T> Optional<T> retryIfUndecided(Throwable failure) {
+        ConsensusError error = PeerCalls.errorOf(failure);
+        if (error instanceof ConsensusError.StaleMembership
+                || error instanceof ConsensusError.LeadershipLost
+                || error instanceof ConsensusError.Timeout) {
+            return Optional.empty();
+        }
+        throw error.asException();
+    }
+
+    @Override
+    public CompletionStage<Void> transferLeadership() {
+        return operations.transferLeadership(Optional.empty()).thenAccept(leader -> {});
+    }
+
+    @Override
+    public CompletionStage<Void> transferLeadership(NodeId target) {
+        return operations.transferLeadership(Optional.of(target)).thenAccept(leader -> {});
+    }
+
+    @Override
+    public CompletionStage<Long> snapshot() {
+        return group.engine().snapshot();
+    }
+
+    @Override
+    public CompletionStage<Void> changeEngine(String engine, Map<String, String> settings) {
+        EngineChange change = EngineChange.to(engine).with(settings);
+        return operations
+                .view()
+                .thenCompose(
+                        view -> {
+                            Optional<Generation> present = view.generation();
+                            if (present.filter(serving -> isServedBy(change, serving))
+                                    .isPresent()) {
+                                return CompletableFuture.allOf();
+                            }
+                            return operations
+                                    .changeEngine(
+                                            present.map(serving -> change.from(serving.number()))
+                                                    .orElse(change))
+                                    .thenAccept(next -> {});
+                        });
+    }
+
+    private static boolean isServedBy(EngineChange change, Generation serving) {
+        return serving.engine().equals(change.engine())
+                && serving.settings().entrySet().containsAll(change.settings().entrySet());
+    }
+
+    private static Member member(Membership members, NodeId node) {
+        return members.member(node).orElseThrow(() -> invalid("node " + node + " is not a member"));
+    }
+
+    private static Member as(Member member, Member.Role role) {
+        return new Member(member.id(), member.address(), member.clientAddress(), role);
+    }
+
+    private static List<Member> with(Membership present, Member member) {
+        return Stream.concat(without(present, member.id()).stream(), Stream.of(member)).toList();
+    }
+
+    private static List<Member> without(Membership present, NodeId node) {
+        return present.members().stream().filter(member -> !member.id().equals(node)).toList();
+    }
+
+    private static ConsensusException timeout(Duration after, String cause) {
+        return new ConsensusException(
+                new ConsensusError.Timeout(after), new IllegalStateException(cause));
+    }
+
+    private static ConsensusException invalid(String problem) {
+        return new ConsensusError.Invalid(problem).asException();
+    }
+}

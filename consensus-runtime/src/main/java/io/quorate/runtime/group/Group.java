@@ -1,0 +1,147 @@
+package io.quorate.runtime.group;
+
+import io.quorate.api.Concern;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineContext;
+import io.quorate.api.GroupAdmin;
+import io.quorate.api.Replica;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.StateMachine;
+import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.session.ReplicaSessions;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+/**
+ * One replica of a group, with all that runs between its state machine and its node: the sessions,
+ * the engine, the calls between peers, and the operations. A {@code Replica}, each group of a
+ * {@code ReplicaNode}, the server and the simulator get theirs from {@link GroupBuilder}.
+ *
+ * <p>The storage, the transport and the state machine stay the caller's. It starts the transport
+ * after the group, and closes it after the group.
+ */
+public final class Group implements AutoCloseable {
+
+    private final OpenParts parts;
+    private final EngineContext context;
+    private final Lanes lanes;
+    private final PeerCalls calls;
+    private final Optional<ReplicaSessions> sessions;
+    private final ConsensusEngine engine;
+    private final LeaderOperations leader;
+    private final ForwardedOperations operations;
+    private final Administration admin;
+    private final List<Supplier<List<Concern>>> concerns = new CopyOnWriteArrayList<>();
+
+    Group(GroupBuilder plan, OpenParts parts) {
+        this.parts = parts;
+        this.context = plan.context;
+        this.lanes = parts.add(plan.newLanes("group-" + context.group()));
+        this.calls =
+                parts.add(
+                        new PeerCalls(
+                                new PeerCalls.Route(
+                                        context.cluster(),
+                                        context.self(),
+                                        context.transport(),
+                                        ReservedGroups.CALLS + context.group()),
+                                lanes,
+                                context.seed()));
+        this.sessions =
+                plan.submitLimits.map(
+                        limits ->
+                                parts.add(
+                                        new ReplicaSessions(
+                                                context,
+                                                limits,
+                                                plan.newLanes("submit"),
+                                                plan.wallMillis)));
+        StateMachine state =
+                sessions.map(ReplicaSessions::stateMachine).orElse(context.stateMachine());
+        this.engine = parts.add(plan.engine.apply(context.withStateMachine(state), plan));
+        Polls polls = parts.add(new Polls(lanes));
+        this.leader = new LeaderOperations(engine, polls, plan.addressProblem);
+        this.operations = new ForwardedOperations(engine, leader, calls, polls);
+        this.admin = new Administration(this, polls);
+        SnapshotConcern snapshots = new SnapshotConcern();
+        engine.addListener(snapshots);
+        addConcerns(snapshots::concerns);
+    }
+
+    /** The group behind a replica. */
+    public static Group of(Replica replica) {
+        return ((Administration) replica.admin()).group();
+    }
+
+    /** Recovers the replica from its storage, and starts it. */
+    public void start() {
+        engine.start();
+        sessions.ifPresent(created -> created.start(engine));
+        calls.start();
+    }
+
+    /** What the group was built on, with the application's own state machine. */
+    public EngineContext context() {
+        return context;
+    }
+
+    public ConsensusEngine engine() {
+        return engine;
+    }
+
+    /** Empty unless the builder has asked for {@linkplain GroupBuilder#sessions sessions}. */
+    public Optional<ReplicaSessions> sessions() {
+        return sessions;
+    }
+
+    public PeerCalls calls() {
+        return calls;
+    }
+
+    /**
+     * The lanes of {@link #calls}, which further parts of the group share. The group closes them.
+     */
+    public Lanes lanes() {
+        return lanes;
+    }
+
+    /** The operations of this replica as a leader. At a follower, they fail. */
+    public LeaderOperations leader() {
+        return leader;
+    }
+
+    /** The operations of the leader, wherever it is. */
+    public Operations operations() {
+        return operations;
+    }
+
+    public GroupAdmin admin() {
+        return admin;
+    }
+
+    /** Adds a source of {@link #concerns}. It must not block. */
+    public void addConcerns(Supplier<List<Concern>> source) {
+        concerns.add(source);
+    }
+
+    public List<Concern> concerns() {
+        return concerns.stream().flatMap(source -> source.get().stream()).toList();
+    }
+
+    /** Stops the replica for an error that another part of the node has found. */
+    public void stopFor(ConsensusError error) {
+        sessions.ifPresent(running -> running.fail(error));
+        engine.stopFor(error);
+    }
+
+    /** Stops the replica. Does nothing the second time. */
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

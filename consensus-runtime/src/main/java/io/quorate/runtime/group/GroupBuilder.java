@@ -1,0 +1,104 @@
+package io.quorate.runtime.group;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineContext;
+import io.quorate.api.SubmitLimits;
+import io.quorate.api.TransportProvider;
+import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.host.GroupHost;
+import io.quorate.runtime.host.Lanes;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/** Chooses the parts of a {@link Group}. By default, it runs on real threads and the real clock. */
+public final class GroupBuilder {
+
+    final EngineContext context;
+    BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine;
+    Optional<Engines> engines = Optional.empty();
+    Optional<SubmitLimits> submitLimits = Optional.empty();
+    LongSupplier wallMillis = System::currentTimeMillis;
+    Function<String, Optional<String>> addressProblem = address -> Optional.empty();
+    private Function<String, Lanes> lanes = Lanes::withThreads;
+
+    private GroupBuilder(
+            EngineContext context,
+            BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine) {
+        this.context = context;
+        this.engine = engine;
+    }
+
+    /**
+     * A group whose engine can be changed.
+     *
+     * @param context as for {@link SwitchableEngine#create}, with the application's state machine
+     */
+    public static GroupBuilder of(EngineContext context, String firstEngine, Engines engines) {
+        GroupBuilder builder =
+                new GroupBuilder(
+                        context,
+                        (wrapped, chosen) ->
+                                SwitchableEngine.onLanes(
+                                        wrapped,
+                                        firstEngine,
+                                        engines,
+                                        chosen.blockingLanes("generations-" + context.group())));
+        builder.engines = Optional.of(engines);
+        return builder;
+    }
+
+    /** A group with the engine that {@code engine} creates. */
+    public static GroupBuilder of(
+            EngineContext context, Function<EngineContext, ConsensusEngine> engine) {
+        return new GroupBuilder(context, (wrapped, chosen) -> engine.apply(wrapped));
+    }
+
+    /** Adds the sessions of {@code submit}. A state machine that has its own does without. */
+    public GroupBuilder sessions(SubmitLimits limits) {
+        submitLimits = Optional.of(limits);
+        return this;
+    }
+
+    /** Sets the node's wall clock, in milliseconds since 1970. */
+    public GroupBuilder clock(LongSupplier millis) {
+        wallMillis = millis;
+        return this;
+    }
+
+    /**
+     * Sets what creates lanes, given a name for their threads. A {@link GroupHost} takes
+     * precedence.
+     */
+    public GroupBuilder lanes(Function<String, Lanes> source) {
+        lanes = source;
+        return this;
+    }
+
+    /** Sets the check of new members' addresses, as {@link TransportProvider#addressProblem}. */
+    public GroupBuilder addresses(Function<String, Optional<String>> problem) {
+        addressProblem = problem;
+        return this;
+    }
+
+    /** Creates the group, without starting it. */
+    public Group build() {
+        return OpenParts.open(parts -> new Group(this, parts));
+    }
+
+    Lanes newLanes(String name) {
+        return GroupHost.of(context).map(GroupHost::lanes).orElseGet(() -> ownLanes(name));
+    }
+
+    /** New lanes whose loop may block on the disk. */
+    Lanes blockingLanes(String name) {
+        return GroupHost.of(context).map(GroupHost::blockingLanes).orElseGet(() -> ownLanes(name));
+    }
+
+    private Lanes ownLanes(String name) {
+        return lanes.apply(name + "-" + context.self());
+    }
+}

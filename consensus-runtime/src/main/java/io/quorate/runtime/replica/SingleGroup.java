@@ -1,0 +1,58 @@
+package io.quorate.runtime.replica;
+
+import io.quorate.api.Concern;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.GroupAdmin;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Transport;
+import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.group.Group;
+import java.util.List;
+
+/**
+ * A running group that has its storage and its transport to itself.
+ *
+ * @param parts the group, and all that was opened for it
+ */
+record SingleGroup(Group group, OpenParts parts) implements ReplicaRuntime.Group {
+
+    @Override
+    public ConsensusEngine engine() {
+        return group.engine();
+    }
+
+    @Override
+    public ReplicaRuntime.Sessions sessions() {
+        return group.sessions().orElseThrow();
+    }
+
+    @Override
+    public Transport transport() {
+        return group.context().transport();
+    }
+
+    @Override
+    public GroupAdmin admin() {
+        return group.admin();
+    }
+
+    @Override
+    public List<Concern> concerns() {
+        return group.concerns();
+    }
+
+    @Override
+    public boolean isAsleep() {
+        return false;
+    }
+
+    @Override
+    public boolean isJoining() {
+        return false;
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}
