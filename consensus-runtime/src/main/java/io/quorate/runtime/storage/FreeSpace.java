@@ -5,8 +5,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Measures free disk space, and recognizes errors caused by a full disk. */
-final class FreeSpace {
+/** Internal: measures free disk space, and recognizes errors caused by a full disk. */
+public final class FreeSpace {
 
     /** The disk space that is reserved for the log and the state. Snapshots must not use it. */
     private static final long RESERVE_BYTES = 256L << 20;
@@ -33,8 +33,8 @@ final class FreeSpace {
         return bytes == 0 && file.getTotalSpace() == 0 ? Long.MAX_VALUE : bytes;
     }
 
-    /** The free space that snapshots may use, in bytes. */
-    static long spareBytes(Path directory) {
+    /** The free space that snapshots and backups may use, in bytes. */
+    public static long spareBytes(Path directory) {
         long kept = Math.min(RESERVE_BYTES, directory.toFile().getTotalSpace() / RESERVE_DIVISOR);
         return Math.max(0, bytes(directory) - kept);
     }

@@ -3,27 +3,21 @@ package io.quorate.server.admin;
 import io.quorate.admin.v1.BackupEnd;
 import io.quorate.admin.v1.BackupHeader;
 import io.quorate.admin.v1.BackupPart;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadMode;
-import io.quorate.api.StateSnapshot;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.state.VersionedStore;
-import io.quorate.runtime.generation.ChangeStep;
+import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.BackupSource;
+import io.quorate.runtime.backup.BackupTaker;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.Version;
-import io.quorate.server.disk.SpareSpace;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.Replicated;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,15 +33,7 @@ final class Backups {
     /** The most backups at a time; each holds a thread and a file. */
     private static final int BACKUPS_MAX = 2;
 
-    /** During a change of engine, how long a backup waits for the new engine to elect a leader. */
-    private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(3);
-
-    private static final long PAUSE_MILLIS = 20;
-
-    private final NodeConfig config;
-    private final SwitchableEngine engine;
-    private final VersionedStore store;
-    private final ReplicatedDatabase database;
+    private final BackupTaker taker;
     private final StateSender sender;
     private final StateSender.Limit limit = new StateSender.Limit("backups", BACKUPS_MAX);
 
@@ -57,10 +43,13 @@ final class Backups {
             VersionedStore store,
             ReplicatedDatabase database,
             StateSender sender) {
-        this.config = config;
-        this.engine = engine;
-        this.store = store;
-        this.database = database;
+        this.taker =
+                BackupTaker.ofServer(
+                        BackupOrigin.ofServer(config.cluster(), config.self()),
+                        config.dataDirectory(),
+                        engine,
+                        () -> database.readVersion(ReadMode.LINEARIZABLE),
+                        store::view);
         this.sender = sender;
     }
 
@@ -73,63 +62,22 @@ final class Backups {
                 sink,
                 failures,
                 stream -> {
-                    try (BackupSource source = open(local)) {
+                    try (BackupSource source = taker.take(local)) {
                         send(source, stream);
                         LOG.info(
                                 "node {} has sent a backup of position {}, {} bytes",
-                                config.self(),
-                                source.position(),
-                                source.size());
+                                source.info().node(),
+                                source.info().position(),
+                                source.info().size());
                     }
                 });
     }
 
-    /** Waits until this node has applied every acknowledged write. */
-    private void awaitAcknowledged() throws InterruptedException {
-        long begun = System.nanoTime();
-        while (true) {
-            try {
-                database.readVersion(ReadMode.LINEARIZABLE).toCompletableFuture().join();
-                return;
-            } catch (CompletionException e) {
-                if (engine.step() == ChangeStep.NONE || System.nanoTime() - begun > LEADER_NANOS) {
-                    throw e;
-                }
-                Thread.sleep(PAUSE_MILLIS);
-            }
-        }
-    }
-
-    private BackupSource open(boolean local) throws IOException, InterruptedException {
-        if (!local) {
-            awaitAcknowledged();
-        }
-        try (StateSnapshot view = store.view()) {
-            if (view.position() == 0) {
-                throw new ConsensusError.Invalid(
-                                "there is nothing to save: no write was decided yet")
-                        .asException();
-            }
-            // A node that keeps everything in memory has no folder.
-            Path own = config.dataDirectory();
-            Path folder =
-                    Files.isDirectory(own) ? own : Path.of(System.getProperty("java.io.tmpdir"));
-            return BackupSource.copy(view, SpareSpace.in(folder));
-        }
-    }
-
-    private void send(BackupSource source, OutgoingStream<BackupPart> stream) throws IOException {
+    private static void send(BackupSource source, OutgoingStream<BackupPart> stream)
+            throws IOException {
         stream.send(
                 BackupPart.newBuilder()
-                        .setHeader(
-                                BackupHeader.newBuilder()
-                                        .setCluster(config.cluster().name())
-                                        .setNode(config.self().value())
-                                        .setEngine(engine.name())
-                                        .setPosition(source.position())
-                                        .setSize(source.size())
-                                        .setTimeMillis(System.currentTimeMillis())
-                                        .setVersion(Version.TEXT))
+                        .setHeader(BackupHeader.parseFrom(source.info().encode()))
                         .build());
         OutputStream out = stream.chunks(chunk -> BackupPart.newBuilder().setState(chunk).build());
         source.bytes().transferTo(out);

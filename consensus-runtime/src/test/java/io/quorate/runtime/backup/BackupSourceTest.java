@@ -1,10 +1,11 @@
-package io.quorate.server.admin;
+package io.quorate.runtime.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.ClusterId;
+import io.quorate.api.NodeId;
 import io.quorate.api.StateSnapshot;
-import io.quorate.server.disk.SpareSpace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -15,6 +16,8 @@ class BackupSourceTest {
 
     private static final int CHUNK = 1 << 16;
     private static final int SIZE = 48 * CHUNK;
+    private static final BackupOrigin ORIGIN =
+            BackupOrigin.ofServer(new ClusterId("shop"), NodeId.of(1));
 
     @TempDir Path folder;
 
@@ -42,15 +45,15 @@ class BackupSourceTest {
     @Test
     void aStateThatJustFitsIsCopied() throws IOException {
         SpareSpace space = new SpareSpace(folder, () -> SIZE - state.written);
-        try (BackupSource source = BackupSource.copy(state, space)) {
-            assertThat(source.size()).isEqualTo(SIZE);
+        try (BackupSource source = BackupSource.copy(ORIGIN, "raft", state, space)) {
+            assertThat(source.info().size()).isEqualTo(SIZE);
         }
     }
 
     @Test
     void aCopyEndsWhenOthersHaveTakenTheSpace() {
         SpareSpace space = new SpareSpace(folder, () -> state.written == 0 ? SIZE : 0);
-        assertThatThrownBy(() -> BackupSource.copy(state, space))
+        assertThatThrownBy(() -> BackupSource.copy(ORIGIN, "raft", state, space))
                 .hasMessageStartingWith(folder + " has no space to spare");
         assertThat(state.written).isLessThan(SIZE / 2);
         assertThat(folder).isEmptyDirectory();

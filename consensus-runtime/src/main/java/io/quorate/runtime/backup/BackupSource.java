@@ -1,7 +1,6 @@
-package io.quorate.server.admin;
+package io.quorate.runtime.backup;
 
 import io.quorate.api.StateSnapshot;
-import io.quorate.server.disk.SpareSpace;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,15 +12,22 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/** A serialized snapshot of the state at one log position, open for reading. */
-record BackupSource(long position, long size, int crc32c, InputStream bytes)
+/**
+ * Internal: a backup that is ready to be sent or saved.
+ *
+ * @param crc32c the checksum of the state
+ * @param bytes the state
+ */
+public record BackupSource(BackupInfo info, int crc32c, InputStream bytes)
         implements AutoCloseable {
 
     /**
      * Copies a state into a temporary file, because a backup's header needs its size. Fails if the
      * file would exceed the disk space that {@code space} allows.
      */
-    static BackupSource copy(StateSnapshot state, SpareSpace space) throws IOException {
+    static BackupSource copy(
+            BackupOrigin origin, String engine, StateSnapshot state, SpareSpace space)
+            throws IOException {
         FileChannel file =
                 FileChannel.open(
                         space.folder().resolve("backup-" + UUID.randomUUID() + ".part"),
@@ -38,8 +44,7 @@ record BackupSource(long position, long size, int crc32c, InputStream bytes)
             state.writeTo(out);
             out.flush();
             return new BackupSource(
-                    state.position(),
-                    file.size(),
+                    BackupInfo.of(origin, engine, state.position(), file.size()),
                     (int) crc.getValue(),
                     Channels.newInputStream(file.position(0)));
         } catch (IOException | RuntimeException e) {

@@ -1,5 +1,6 @@
-package io.quorate.server.disk;
+package io.quorate.runtime.backup;
 
+import io.quorate.runtime.storage.FreeSpace;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,9 +9,9 @@ import java.util.function.LongSupplier;
 
 /**
  * The disk space that a temporary file may take in a folder: what is left after the needs of the
- * log and the store.
+ * log and the state.
  */
-public final class SpareSpace {
+final class SpareSpace {
 
     /**
      * How many bytes may be written before the free space is checked again, since other writers
@@ -24,22 +25,17 @@ public final class SpareSpace {
     /**
      * @param bytes returns the number of bytes that can be spared now
      */
-    public SpareSpace(Path folder, LongSupplier bytes) {
+    SpareSpace(Path folder, LongSupplier bytes) {
         this.folder = folder;
         this.bytes = bytes;
     }
 
-    /**
-     * The spare space on the folder's file system; unlimited if the file system reports no size.
-     */
-    public static SpareSpace in(Path folder) {
-        long size = folder.toFile().getTotalSpace();
-        long reserved = 2 * Reserve.wantedBytes(size);
-        return new SpareSpace(
-                folder, () -> size == 0 ? Long.MAX_VALUE : FileVolume.usable(folder) - reserved);
+    /** The spare space on the folder's file system. */
+    static SpareSpace in(Path folder) {
+        return new SpareSpace(folder, () -> FreeSpace.spareBytes(folder));
     }
 
-    public Path folder() {
+    Path folder() {
         return folder;
     }
 
@@ -47,7 +43,7 @@ public final class SpareSpace {
      * Wraps the output stream of a file in the folder, so that a write fails if it would take more
      * than the spare space.
      */
-    public OutputStream limit(OutputStream file) {
+    OutputStream limit(OutputStream file) {
         return new FilterOutputStream(file) {
             private long allowed;
 

@@ -1,0 +1,150 @@
+package io.quorate.runtime.backup;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineContext;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
+import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.generation.ChangeStep;
+import io.quorate.runtime.generation.SwitchableEngine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Internal: takes the backups of one replica. A backup is the state at one position; later writes
+ * do not affect it, and do not wait for it. Thread-safe.
+ */
+public final class BackupTaker {
+
+    /** During a change of engine, how long a backup waits for the new engine to elect a leader. */
+    private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    static final long PAUSE_MILLIS = 20;
+
+    /** Captures a state with all commands up to a position that this replica has applied. */
+    private interface Capture {
+        StateSnapshot including(long position) throws IOException, InterruptedException;
+    }
+
+    private final BackupOrigin origin;
+    private final Path folder;
+    private final SwitchableEngine engine;
+    private final Supplier<CompletionStage<Long>> read;
+    private final Capture capture;
+
+    private BackupTaker(
+            BackupOrigin origin,
+            Path folder,
+            SwitchableEngine engine,
+            Supplier<CompletionStage<Long>> read,
+            Capture capture) {
+        this.origin = origin;
+        this.folder = folder;
+        this.engine = engine;
+        this.read = read;
+        this.capture = capture;
+    }
+
+    /**
+     * For the key-value server, whose state any thread can capture.
+     *
+     * @param folder the node's folder, for temporary files
+     * @param read makes a linearizable read
+     */
+    public static BackupTaker ofServer(
+            BackupOrigin origin,
+            Path folder,
+            SwitchableEngine engine,
+            Supplier<CompletionStage<Long>> read,
+            Supplier<StateSnapshot> view) {
+        return new BackupTaker(origin, folder, engine, read, position -> view.get());
+    }
+
+    /**
+     * For an application's replica, whose state only the engine may capture.
+     *
+     * @param folder the node's folder, for temporary files
+     * @param reads makes a read, and retries it through elections
+     */
+    public static BackupTaker ofApplication(
+            EngineContext context,
+            Path folder,
+            SwitchableEngine engine,
+            Function<ReadMode, CompletionStage<ReadResult>> reads) {
+        return new BackupTaker(
+                new BackupOrigin(context.cluster(), context.self(), true, context.group()),
+                folder,
+                engine,
+                () -> reads.apply(ReadMode.LINEARIZABLE).thenApply(BackupTaker::positionOf),
+                position -> StoredState.take(engine, position));
+    }
+
+    private static long positionOf(ReadResult result) {
+        if (result instanceof ReadResult.Refused refused) {
+            throw refused.error().asException();
+        }
+        return ((ReadResult.Ready) result).position();
+    }
+
+    /**
+     * Takes a backup, and blocks until it is in a temporary file. The caller closes it.
+     *
+     * @param local whether to take this replica's present state, which needs no leader. Otherwise
+     *     the backup has every write that was acknowledged before this call
+     * @throws ConsensusException if the replica cannot confirm that, or has no state yet
+     */
+    public BackupSource take(boolean local) throws IOException, InterruptedException {
+        // A node that keeps everything in memory has no folder.
+        return take(
+                local,
+                Files.isDirectory(folder) ? folder : Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    private BackupSource take(boolean local, Path scratch)
+            throws IOException, InterruptedException {
+        long position = local ? engine.status().applied() : awaitAcknowledged();
+        try (StateSnapshot state = capture.including(position)) {
+            if (state.position() == 0) {
+                throw nothingToSave();
+            }
+            return BackupSource.copy(origin, engine.name(), state, SpareSpace.in(scratch));
+        }
+    }
+
+    static ConsensusException nothingToSave() {
+        return new ConsensusError.Invalid("there is nothing to save: no write was decided yet")
+                .asException();
+    }
+
+    /** Waits until this replica has applied every acknowledged write. */
+    private long awaitAcknowledged() throws InterruptedException {
+        long begun = System.nanoTime();
+        while (true) {
+            try {
+                return await(read.get());
+            } catch (ConsensusException e) {
+                if (engine.step() == ChangeStep.NONE || System.nanoTime() - begun > LEADER_NANOS) {
+                    throw e;
+                }
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        }
+    }
+
+    static long await(CompletionStage<Long> position) throws InterruptedException {
+        try {
+            return position.toCompletableFuture().get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException known
+                    ? known
+                    : new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Backups of a group: their file, taking one, salvaging one from the files of stopped nodes, and
+ * beginning a new group with one. Applications use {@code Backups}; the other classes are internal.
+ */
+@NullMarked
+package io.quorate.runtime.backup;
+
+import org.jspecify.annotations.NullMarked;
