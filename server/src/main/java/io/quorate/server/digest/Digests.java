@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
 import io.quorate.api.StateMachine;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.digest.DigestedStateMachine;
+import io.quorate.runtime.digest.IntervalDigests;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NodeInfo;
@@ -21,7 +23,7 @@ public final class Digests implements NodeInfoPart {
     /** The name of the executor that hashes states. Hashing a large state takes minutes. */
     public static final String EXECUTOR = "digests";
 
-    private final Optional<StateDigests> digests;
+    private final Optional<IntervalDigests> digests;
 
     public Digests(
             NodeConfig config,
@@ -32,7 +34,7 @@ public final class Digests implements NodeInfoPart {
                 config.digestInterval() == 0
                         ? Optional.empty()
                         : Optional.of(
-                                new StateDigests(
+                                new IntervalDigests(
                                         config.digestInterval(),
                                         store::view,
                                         executor,
@@ -49,12 +51,12 @@ public final class Digests implements NodeInfoPart {
 
     /** All digests that peers' reports can be compared with, by position. */
     SortedMap<Long, Bytes> kept() {
-        return digests.map(StateDigests::kept).orElseGet(TreeMap::new);
+        return digests.map(IntervalDigests::kept).orElseGet(TreeMap::new);
     }
 
     /** The newest digests by position, which this node reports to its peers. */
     public SortedMap<Long, Bytes> recent() {
-        return digests.map(StateDigests::recent).orElseGet(TreeMap::new);
+        return digests.map(IntervalDigests::recent).orElseGet(TreeMap::new);
     }
 
     @Override

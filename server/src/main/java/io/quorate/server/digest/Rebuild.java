@@ -14,6 +14,7 @@ import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvSecurity;
+import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
 import io.quorate.server.peer.PeerConnections;
@@ -156,7 +157,7 @@ public final class Rebuild {
             DurableFiles.move(store, aside(number));
             LOG.info("the state that this node had is in {}", aside(number));
         }
-        new DivergenceMark(directory).clear();
+        DivergenceMark.clear(directory);
     }
 
     private Path aside(int number) {

@@ -10,6 +10,8 @@ import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.digest.DigestedStateMachine;
+import io.quorate.runtime.digest.IntervalDigests;
 import io.quorate.server.kv.FakeKvStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -33,8 +35,8 @@ class DigestedStateMachineTest {
 
     private final class Replica {
         final VersionedStore store = new VersionedStore(new FakeKvStore());
-        final StateDigests digests =
-                new StateDigests(INTERVAL, store::view, Runnable::run, clock::get);
+        final IntervalDigests digests =
+                new IntervalDigests(INTERVAL, store::view, Runnable::run, clock::get);
         final DigestedStateMachine machine =
                 new DigestedStateMachine(new KvStateMachine(store), digests);
 
@@ -146,7 +148,7 @@ class DigestedStateMachineTest {
     void digestsThatTakeLongAreTakenAtFewerPositions() {
         List<Runnable> work = new ArrayList<>();
         VersionedStore store = new VersionedStore(new FakeKvStore());
-        StateDigests digests = new StateDigests(INTERVAL, store::view, work::add, clock::get);
+        IntervalDigests digests = new IntervalDigests(INTERVAL, store::view, work::add, clock::get);
 
         digests.reached(10);
         clock.addAndGet(100);

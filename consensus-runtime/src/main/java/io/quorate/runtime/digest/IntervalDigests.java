@@ -1,13 +1,8 @@
-package io.quorate.server.digest;
+package io.quorate.runtime.digest;
 
-import com.google.common.hash.Funnels;
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -25,9 +20,9 @@ import org.slf4j.LoggerFactory;
  * ... multiple is used. Slow and fast replicas still have positions in common, since a position
  * that is used at a wider spacing is also used at every narrower one.
  */
-final class StateDigests {
+public final class IntervalDigests implements DigestPositions {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StateDigests.class);
+    private static final Logger LOG = LoggerFactory.getLogger(IntervalDigests.class);
 
     /** The number of digests that peers receive. */
     private static final int REPORTED = 8;
@@ -40,7 +35,6 @@ final class StateDigests {
 
     private static final int IDLE_PARTS = 50;
     private static final long STEP_MAX = 1L << 20;
-    private static final int BUFFER_BYTES = 1 << 16;
 
     private final long interval;
     private final Supplier<StateSnapshot> state;
@@ -62,11 +56,11 @@ final class StateDigests {
      * Starts without digests.
      *
      * @param interval in positions, from 1 up
-     * @param state takes a view of the present state
+     * @param state takes a view of the present state; equal states must write equal bytes
      * @param worker hashes states, one after the other
      * @param nanoTime the clock, as {@link System#nanoTime}
      */
-    StateDigests(
+    public IntervalDigests(
             long interval, Supplier<StateSnapshot> state, Executor worker, LongSupplier nanoTime) {
         this.interval = interval;
         this.state = state;
@@ -75,15 +69,19 @@ final class StateDigests {
         this.startNanos = nanoTime.getAsLong();
     }
 
-    long interval() {
-        return interval;
+    @Override
+    public long lastUpTo(long position) {
+        return position - position % interval;
     }
 
-    /**
-     * Starts to compute a digest if one is due. The apply thread calls this method at each position
-     * that is a multiple of {@link #interval}.
-     */
-    void reached(long position) {
+    @Override
+    public long firstAfter(long position) {
+        return lastUpTo(position) + interval;
+    }
+
+    /** Starts to compute a digest if one is due. */
+    @Override
+    public void reached(long position) {
         if (position % (interval * step) != 0) {
             return;
         }
@@ -109,7 +107,7 @@ final class StateDigests {
 
     private void hash(long position, StateSnapshot view) {
         try (view) {
-            Bytes digest = of(view);
+            Bytes digest = new StateHash(true).of(view::writeTo).digest();
             tookNanos = nanoTime.getAsLong() - startNanos;
             keep(position, digest);
         } catch (IOException | RuntimeException e) {
@@ -117,14 +115,6 @@ final class StateDigests {
         } finally {
             busy = false;
         }
-    }
-
-    private static Bytes of(StateSnapshot view) throws IOException {
-        Hasher sha256 = Hashing.sha256().newHasher();
-        OutputStream out = new BufferedOutputStream(Funnels.asOutputStream(sha256), BUFFER_BYTES);
-        view.writeTo(out);
-        out.flush();
-        return Bytes.wrap(sha256.hash().asBytes());
     }
 
     private void keep(long position, Bytes digest) {
@@ -138,7 +128,7 @@ final class StateDigests {
     }
 
     /** The newest digests by position, for peers. Any thread may call it. */
-    SortedMap<Long, Bytes> recent() {
+    public SortedMap<Long, Bytes> recent() {
         SortedMap<Long, Bytes> newest = new TreeMap<>();
         synchronized (kept) {
             kept.descendingMap().entrySet().stream()
@@ -152,7 +142,7 @@ final class StateDigests {
      * This replica's recent digests by position, for comparison with those that peers report. Any
      * thread may call it.
      */
-    SortedMap<Long, Bytes> kept() {
+    public SortedMap<Long, Bytes> kept() {
         synchronized (kept) {
             return new TreeMap<>(kept);
         }

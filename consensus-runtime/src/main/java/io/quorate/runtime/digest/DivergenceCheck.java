@@ -1,4 +1,4 @@
-package io.quorate.server.digest;
+package io.quorate.runtime.digest;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
@@ -17,15 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the digests of this replica with those of its peers, position by position. A position is
- * settled once a majority of the voters has the same digest; if this replica's digest differs from
- * it, this replica has diverged. Used by one thread.
+ * Compares the {@link IntervalDigests} of this replica with those of its peers, position by
+ * position. A position is settled once a majority of the voters has the same digest; if this
+ * replica's digest differs from it, this replica has diverged. Used by one thread.
  */
-final class DivergenceCheck {
+public final class DivergenceCheck {
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceCheck.class);
 
     /** The digests that the peers have reported. */
-    interface PeerDigests {
+    public interface PeerDigests {
         Optional<Bytes> at(NodeId peer, long position);
     }
 
@@ -43,7 +43,7 @@ final class DivergenceCheck {
      */
     private volatile long splitSince;
 
-    DivergenceCheck(
+    public DivergenceCheck(
             NodeId self,
             Supplier<Membership> membership,
             Supplier<SortedMap<Long, Bytes>> own,
@@ -58,7 +58,7 @@ final class DivergenceCheck {
      * Compares this replica's digests with its peers' at the positions that have no result yet, and
      * returns the first position at which this replica has diverged.
      */
-    Optional<ConsensusError.Diverged> run() {
+    public Optional<ConsensusError.Diverged> run() {
         for (Map.Entry<Long, Bytes> digest : own.get().tailMap(settled + 1).entrySet()) {
             Optional<ConsensusError.Diverged> diverged =
                     compare(digest.getKey(), digest.getValue());
@@ -76,7 +76,7 @@ final class DivergenceCheck {
             (voter.equals(self) ? Optional.of(mine) : peers.at(voter, position))
                     .ifPresent(digest -> digests.put(voter, digest));
         }
-        DigestVotes votes = new DigestVotes(voters.size(), List.copyOf(digests.values()));
+        DigestVotes<Bytes> votes = new DigestVotes<>(voters.size(), List.copyOf(digests.values()));
         if (votes.majority().isPresent()) {
             settled = position;
             splitSince = 0;
@@ -98,7 +98,7 @@ final class DivergenceCheck {
      * The position since which no majority of replicas has had the same digest. Any thread may call
      * this.
      */
-    OptionalLong splitSince() {
+    public OptionalLong splitSince() {
         long position = splitSince;
         return position == 0 ? OptionalLong.empty() : OptionalLong.of(position);
     }

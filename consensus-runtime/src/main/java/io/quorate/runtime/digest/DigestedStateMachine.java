@@ -1,4 +1,4 @@
-package io.quorate.server.digest;
+package io.quorate.runtime.digest;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
@@ -10,28 +10,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Wraps a state machine, and takes a digest of its state at each digest position, which is a
- * multiple of the interval. It splits batches of decisions at these positions. A digest position
- * need not hold a command.
+ * Wraps a state machine, and lets it pause at the {@link DigestPositions}, where it splits batches
+ * of decisions. A digest position need not hold a command; of several that no command separates,
+ * only the last may be reported.
  */
-final class DigestedStateMachine implements StateMachine {
+public final class DigestedStateMachine implements StateMachine {
 
     private final StateMachine machine;
-    private final StateDigests digests;
-    private final long interval;
+    private final DigestPositions positions;
 
-    /** The last digest position that the state has reached. */
-    private long lastDigestPosition;
+    /** Digest positions up to this one are reported, or passed over. */
+    private long passed;
 
-    DigestedStateMachine(StateMachine machine, StateDigests digests) {
+    public DigestedStateMachine(StateMachine machine, DigestPositions positions) {
         this.machine = machine;
-        this.digests = digests;
-        this.interval = digests.interval();
-        this.lastDigestPosition = digestPositionUpTo(machine.lastApplied());
-    }
-
-    private long digestPositionUpTo(long position) {
-        return position - position % interval;
+        this.positions = positions;
+        this.passed = machine.lastApplied();
     }
 
     @Override
@@ -46,7 +40,7 @@ final class DigestedStateMachine implements StateMachine {
         while (from < decisions.size()) {
             long before = decisions.get(from).position() - 1;
             digestIfDue(before);
-            long next = digestPositionUpTo(before) + interval;
+            long next = positions.firstAfter(before);
             int to = from;
             while (to < decisions.size() && decisions.get(to).position() <= next) {
                 to++;
@@ -60,11 +54,13 @@ final class DigestedStateMachine implements StateMachine {
 
     /** Takes a digest if one is due, now that everything up to {@code position} is applied. */
     private void digestIfDue(long position) {
-        long due = digestPositionUpTo(position);
-        if (due > lastDigestPosition && due >= machine.lastApplied()) {
-            lastDigestPosition = due;
-            machine.skipTo(due);
-            digests.reached(due);
+        long due = positions.lastUpTo(position);
+        if (due > passed && due >= machine.lastApplied()) {
+            passed = due;
+            if (machine.lastApplied() < due) {
+                machine.skipTo(due);
+            }
+            positions.reached(due);
         }
     }
 
@@ -82,7 +78,7 @@ final class DigestedStateMachine implements StateMachine {
     @Override
     public void restore(long position, InputStream in) throws IOException {
         machine.restore(position, in);
-        lastDigestPosition = digestPositionUpTo(position);
+        passed = position;
     }
 
     @Override

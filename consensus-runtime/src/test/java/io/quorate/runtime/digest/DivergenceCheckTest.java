@@ -1,4 +1,4 @@
-package io.quorate.server.digest;
+package io.quorate.runtime.digest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +7,8 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.kv.state.VersionedStore;
-import io.quorate.server.kv.FakeKvStore;
+import io.quorate.api.StateSnapshot;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +27,19 @@ class DivergenceCheckTest {
     private final Map<Integer, Map<Long, Bytes>> peers = new HashMap<>();
 
     private final List<Integer> asked = new ArrayList<>();
+
+    private static final class EmptyView implements StateSnapshot {
+        @Override
+        public long position() {
+            return 0;
+        }
+
+        @Override
+        public void writeTo(OutputStream out) {}
+
+        @Override
+        public void close() {}
+    }
 
     private DivergenceCheck check(int voters) {
         List<Member> members = new ArrayList<>();
@@ -115,9 +128,7 @@ class DivergenceCheckTest {
 
     @Test
     void busyReplicaIsComparedWithReportsThatAreASecondOld() {
-        StateDigests digests =
-                new StateDigests(
-                        1, new VersionedStore(new FakeKvStore())::view, Runnable::run, () -> 0);
+        IntervalDigests digests = new IntervalDigests(1, EmptyView::new, Runnable::run, () -> 0);
         LongStream.rangeClosed(1, 300).forEach(digests::reached);
         own.putAll(digests.kept());
         peers.put(2, Map.of(10L, GOOD));
