@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.NodeId;
 import io.quorate.api.Setting;
 import io.quorate.cli.command.BaseCommand;
@@ -14,7 +15,6 @@ import io.quorate.server.config.ConfigReference;
 import io.quorate.server.config.Mistake;
 import io.quorate.server.config.NodeFiles;
 import io.quorate.server.config.NodePorts;
-import io.quorate.server.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

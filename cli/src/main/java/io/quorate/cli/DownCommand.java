@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
@@ -10,7 +11,6 @@ import io.quorate.cli.command.Table;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.Deadline;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

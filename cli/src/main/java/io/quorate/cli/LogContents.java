@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineProvider;
@@ -7,7 +8,6 @@ import io.quorate.api.Providers;
 import io.quorate.api.RecordSummary;
 import io.quorate.api.StorageReport;
 import io.quorate.cli.command.CommandRunner;
-import io.quorate.server.json.Json;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
@@ -15,7 +16,6 @@ import io.quorate.cli.tls.Renewal;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
 import io.quorate.server.config.Part;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.UsersText;
+import io.quorate.admin.json.Json;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.SavedText;
 import io.quorate.api.support.DurableFiles;
@@ -9,7 +10,6 @@ import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.tls.SecretFiles;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

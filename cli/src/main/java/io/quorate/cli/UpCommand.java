@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.NodeId;
 import io.quorate.cli.backup.FolderRecovery;
 import io.quorate.cli.command.CommandRunner;
@@ -17,7 +18,6 @@ import io.quorate.cli.local.FolderMembers;
 import io.quorate.process.SameJava;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeFiles;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.admin.json.Json;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.JsonCommand;
 import io.quorate.server.config.Version;
-import io.quorate.server.json.Json;
 import picocli.CommandLine.Command;
 
 /** {@code quorate version}. */

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Providers;
@@ -15,7 +16,6 @@ import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.json.Json;
 import io.quorate.server.node.NodeTrial;
 import io.quorate.server.node.RecoveryAdvice;
 import java.io.PrintWriter;

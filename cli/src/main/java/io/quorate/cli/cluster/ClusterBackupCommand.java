@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
 import io.quorate.admin.v1.BackupHeader;
 import io.quorate.cli.backup.BackupWriter;
 import io.quorate.cli.backup.StagedFile;
@@ -9,7 +10,6 @@ import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientException;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;

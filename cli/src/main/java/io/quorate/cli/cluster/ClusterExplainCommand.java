@@ -1,12 +1,12 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.TypedName;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

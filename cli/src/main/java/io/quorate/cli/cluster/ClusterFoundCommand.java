@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Member;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
@@ -11,7 +12,6 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.history.FoundingFiles;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

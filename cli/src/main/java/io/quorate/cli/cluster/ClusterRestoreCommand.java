@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
 import io.quorate.admin.v1.BackupHeader;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
@@ -13,7 +14,6 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.ExitCode;
@@ -8,7 +9,6 @@ import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvAdmin;
-import io.quorate.server.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

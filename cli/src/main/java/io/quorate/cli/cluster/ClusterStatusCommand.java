@@ -1,5 +1,7 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
+import io.quorate.admin.json.StatusJson;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
@@ -7,8 +9,6 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.MemberHealth;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.json.Json;
-import io.quorate.server.json.StatusJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
@@ -10,7 +11,6 @@ import io.quorate.kv.client.ClusterEngine;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.StatusJson;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Table;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.json.StatusJson;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;

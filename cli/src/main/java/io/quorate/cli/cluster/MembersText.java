@@ -1,10 +1,10 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Member;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Table;
 import io.quorate.kv.client.ClusterMembers;
-import io.quorate.server.json.Json;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

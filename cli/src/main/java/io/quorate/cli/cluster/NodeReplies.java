@@ -1,13 +1,13 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
+import io.quorate.admin.json.StoppedNodes;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.DeploymentMode;
-import io.quorate.server.json.Json;
-import io.quorate.server.json.StoppedNodes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
+import io.quorate.admin.json.StatusJson;
+import io.quorate.admin.json.VerdictJson;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.Endpoints;
@@ -10,9 +13,6 @@ import io.quorate.cli.command.Terminal;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.json.Json;
-import io.quorate.server.json.StatusJson;
-import io.quorate.server.json.VerdictJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.quorate.cli.command;
 
-import io.quorate.server.json.Json;
+import io.quorate.admin.json.Json;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;

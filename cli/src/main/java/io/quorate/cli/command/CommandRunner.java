@@ -1,7 +1,7 @@
 package io.quorate.cli.command;
 
+import io.quorate.admin.json.Json;
 import io.quorate.server.config.Similar;
-import io.quorate.server.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;

@@ -1,5 +1,6 @@
 package io.quorate.cli.command;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.kv.KvErrorCode;
@@ -7,7 +8,6 @@ import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.server.json.Json;
 import java.util.Set;
 import java.util.regex.Pattern;
 

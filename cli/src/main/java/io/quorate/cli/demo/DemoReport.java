@@ -1,9 +1,9 @@
 package io.quorate.cli.demo;
 
+import io.quorate.admin.json.Json;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Table;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.json.Json;
 import java.io.PrintWriter;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

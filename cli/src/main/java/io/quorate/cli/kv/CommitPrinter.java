@@ -1,11 +1,11 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
 import io.quorate.kv.client.Committed;
 import io.quorate.kv.client.KvClientException;
-import io.quorate.server.json.Json;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.CompletionException;

@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.command.ExitCode;
@@ -10,7 +11,6 @@ import io.quorate.kv.RangeResult;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvScan;
 import io.quorate.kv.client.KvTransaction;
-import io.quorate.server.json.Json;
 import java.io.PrintWriter;
 import java.util.Iterator;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.backup.StagedFile;
@@ -14,7 +15,6 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.client.KvScan;
 import io.quorate.kv.program.DeadlineQueries;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.Fault;
-import io.quorate.server.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

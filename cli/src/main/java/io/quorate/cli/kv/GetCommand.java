@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.command.ExitCode;
@@ -7,7 +8,6 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvTransaction;
-import io.quorate.server.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

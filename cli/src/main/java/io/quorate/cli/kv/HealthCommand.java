@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.cli.cluster.NodeReplies;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Table;
@@ -9,7 +10,6 @@ import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.MemberHealth;
-import io.quorate.server.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package io.quorate.cli.kv;
 
 import com.google.common.io.CountingInputStream;
+import io.quorate.admin.json.Json;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.kv.client.KvClient;
-import io.quorate.server.json.Json;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ByteText;
@@ -16,7 +17,6 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvTransaction;
-import io.quorate.server.json.Json;
 import java.io.InputStream;
 import java.util.HexFormat;
 import java.util.List;

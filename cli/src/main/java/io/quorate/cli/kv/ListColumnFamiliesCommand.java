@@ -1,8 +1,8 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.command.ExitCode;
-import io.quorate.server.json.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
 

@@ -1,10 +1,10 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.kv.client.KvClient;
-import io.quorate.server.json.Json;
 import picocli.CommandLine.Command;
 
 /** {@code quorate kv ping}. */

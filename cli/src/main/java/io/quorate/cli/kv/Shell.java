@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
@@ -8,7 +9,6 @@ import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvTransaction;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.client.KvTransaction;
-import io.quorate.server.json.Json;
 import java.util.Optional;
 
 /** Performs one write: immediately, or as a part of the shell's open transaction. */

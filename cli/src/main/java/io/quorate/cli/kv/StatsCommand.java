@@ -1,9 +1,9 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Table;
 import io.quorate.kv.KvStatistics;
-import io.quorate.server.json.Json;
 import java.time.Instant;
 import picocli.CommandLine.Command;
 

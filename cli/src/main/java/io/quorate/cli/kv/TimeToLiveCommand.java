@@ -1,12 +1,12 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Uses;
 import io.quorate.kv.client.KvClient;
-import io.quorate.server.json.Json;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.ExitCode;
@@ -7,7 +8,6 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.kv.KvChange;
 import io.quorate.kv.client.KvWatch;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;

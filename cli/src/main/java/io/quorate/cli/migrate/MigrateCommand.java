@@ -1,5 +1,6 @@
 package io.quorate.cli.migrate;
 
+import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.EndedByShutdown;
@@ -17,7 +18,6 @@ import io.quorate.kv.migration.MigrationProvider;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.MigrationTarget;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

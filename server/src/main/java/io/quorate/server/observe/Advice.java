@@ -1,5 +1,6 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.json.Json;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.health.Concern;
@@ -7,7 +8,6 @@ import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.health.NodeVerdict.Condition;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

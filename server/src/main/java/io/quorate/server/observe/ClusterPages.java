@@ -1,11 +1,11 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.json.Json;
+import io.quorate.admin.json.StatusJson;
+import io.quorate.admin.json.VerdictJson;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.json.Json;
-import io.quorate.server.json.StatusJson;
-import io.quorate.server.json.VerdictJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

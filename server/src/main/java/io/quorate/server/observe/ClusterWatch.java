@@ -1,12 +1,12 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.json.StoppedNodes;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.json.StoppedNodes;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.thread.Scheduler;

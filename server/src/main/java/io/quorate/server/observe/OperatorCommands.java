@@ -1,5 +1,6 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.json.Json;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.Concern;
 import io.quorate.kv.health.NodeVerdict;
@@ -9,7 +10,6 @@ import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.ShellWord;
-import io.quorate.server.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

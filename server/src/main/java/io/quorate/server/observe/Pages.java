@@ -1,5 +1,7 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.json.Json;
+import io.quorate.admin.json.StatusJson;
 import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.kv.KvErrorCode;
@@ -9,8 +11,6 @@ import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.access.Gate;
 import io.quorate.server.config.LogConfig;
-import io.quorate.server.json.Json;
-import io.quorate.server.json.StatusJson;
 import io.quorate.server.log.Logging;
 import io.quorate.server.observe.HttpFrontEnd.Reply;
 import io.quorate.server.observe.HttpFrontEnd.Request;

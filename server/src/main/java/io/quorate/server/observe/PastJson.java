@@ -1,9 +1,9 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.json.Json;
 import io.quorate.kv.v1.PastEvent;
 import io.quorate.kv.v1.PastLag;
 import io.quorate.kv.v1.PastSecond;
-import io.quorate.server.json.Json;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,7 +1,7 @@
 package io.quorate.server.browser;
 
+import io.quorate.admin.json.Json;
 import io.quorate.server.JsonText;
-import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

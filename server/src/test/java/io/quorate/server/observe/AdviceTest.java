@@ -2,11 +2,11 @@ package io.quorate.server.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.json.Json;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.health.NodeVerdict.Condition;
-import io.quorate.server.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,5 @@
 /** The JSON that commands print and nodes serve over HTTP. */
 @NullMarked
-package io.quorate.server.json;
+package io.quorate.admin.json;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.server.json;
+package io.quorate.admin.json;
 
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.health.NodeRole;

@@ -1,4 +1,4 @@
-package io.quorate.server.json;
+package io.quorate.admin.json;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;

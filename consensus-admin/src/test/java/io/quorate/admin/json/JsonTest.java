@@ -1,21 +1,29 @@
-package io.quorate.server.json;
+package io.quorate.admin.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.server.JsonText;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import com.google.gson.Strictness;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.StringLength;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class JsonTest {
 
-    @Property(tries = 500)
-    void anyTextComesBackAsItWas(@ForAll @StringLength(max = 20) String text) {
+    @Test
+    void everyCharacterComesBackAsItWas() {
+        String text =
+                IntStream.rangeClosed(0, Character.MAX_VALUE + 1)
+                        .mapToObj(Character::toString)
+                        .collect(Collectors.joining());
         String json = new Json().put(text, text).toString();
-        assertThat(JsonText.object(json)).containsEntry(text, text);
-        assertThat(json.lines()).hasSizeLessThanOrEqualTo(1);
+
+        Gson strict = new GsonBuilder().setStrictness(Strictness.STRICT).create();
+        assertThat(strict.fromJson(json, JsonObject.class).get(text).getAsString()).isEqualTo(text);
+        assertThat(json.lines()).hasSize(1);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.quorate.server.json;
+package io.quorate.admin.json;
 
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.NodeVerdict;
