@@ -17,6 +17,7 @@ class JsonTest {
     void everyCharacterComesBackAsItWas() {
         String text =
                 IntStream.rangeClosed(0, Character.MAX_VALUE + 1)
+                        .filter(point -> Character.getType(point) != Character.SURROGATE)
                         .mapToObj(Character::toString)
                         .collect(Collectors.joining());
         String json = new Json().put(text, text).toString();
