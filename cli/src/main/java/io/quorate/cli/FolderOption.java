@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.cli.command.Variables;
 import io.quorate.cli.local.ClusterFolder;
-import io.quorate.server.config.ShellWord;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.admin.json.Json;
+import io.quorate.admin.status.ShellWord;
 import io.quorate.api.HostPort;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
@@ -8,7 +9,6 @@ import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.server.config.Config;
-import io.quorate.server.config.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

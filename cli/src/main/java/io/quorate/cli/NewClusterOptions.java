@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.UsageException;
@@ -9,7 +10,6 @@ import io.quorate.cli.local.NewCluster;
 import io.quorate.cli.local.NewPorts;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
-import io.quorate.server.config.ShellWord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

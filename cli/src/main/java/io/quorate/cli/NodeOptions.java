@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.ProtocolNames;
@@ -10,7 +11,6 @@ import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
-import io.quorate.server.config.ShellWord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
@@ -21,7 +22,6 @@ import io.quorate.server.config.LogConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFiles;
 import io.quorate.server.config.NodeFolder;
-import io.quorate.server.config.ShellWord;
 import io.quorate.server.log.Logging;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.NodeRebuild;

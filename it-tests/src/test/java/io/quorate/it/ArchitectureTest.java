@@ -287,7 +287,7 @@ class ArchitectureTest {
                                 "io.quorate.cli..",
                                 "io.quorate.server.config..",
                                 "io.quorate.server.node..",
-                                "io.quorate.admin.json..",
+                                "io.quorate.admin.status..",
                                 "io.quorate.server.log..",
                                 "io.quorate.kv",
                                 "io.quorate.kv.state..",

@@ -1,5 +1,6 @@
 package io.quorate.bench.command;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.bench.report.HtmlReport;
 import io.quorate.bench.report.JsonFile;
 import io.quorate.bench.report.Machine;
@@ -9,7 +10,6 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
-import io.quorate.server.config.ShellWord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

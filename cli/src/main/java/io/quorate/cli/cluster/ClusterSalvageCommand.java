@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.api.NodeId;
 import io.quorate.cli.backup.Salvage;
 import io.quorate.cli.command.ConfigFiles;
@@ -11,7 +12,6 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
-import io.quorate.server.config.ShellWord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.quorate.cli.command;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
-import io.quorate.server.config.ShellWord;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.cli.command;
 
-import io.quorate.server.config.ShellWord;
+import io.quorate.admin.status.ShellWord;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.api.CertificateValidity;
 import java.nio.file.Path;
 

@@ -1,6 +1,7 @@
 package io.quorate.server.observe;
 
 import io.quorate.admin.json.Json;
+import io.quorate.admin.status.ShellWord;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.Concern;
 import io.quorate.kv.health.NodeVerdict;
@@ -9,7 +10,6 @@ import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.ConfigReader;
-import io.quorate.server.config.ShellWord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.quorate.server.config;
+package io.quorate.admin.status;
 
 import java.util.regex.Pattern;
 

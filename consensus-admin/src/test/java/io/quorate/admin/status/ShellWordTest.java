@@ -1,4 +1,4 @@
-package io.quorate.server.config;
+package io.quorate.admin.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
