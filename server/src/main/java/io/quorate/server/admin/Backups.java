@@ -1,5 +1,7 @@
 package io.quorate.server.admin;
 
+import io.quorate.admin.service.OutgoingStream;
+import io.quorate.admin.service.Transfers;
 import io.quorate.admin.v1.BackupEnd;
 import io.quorate.admin.v1.BackupHeader;
 import io.quorate.admin.v1.BackupPart;
@@ -35,7 +37,7 @@ final class Backups {
 
     private final BackupTaker taker;
     private final StateSender sender;
-    private final StateSender.Limit limit = new StateSender.Limit("backups", BACKUPS_MAX);
+    private final Transfers.Limit limit = new Transfers.Limit("backups", BACKUPS_MAX);
 
     Backups(
             NodeConfig config,

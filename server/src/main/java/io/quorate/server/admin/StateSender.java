@@ -1,7 +1,11 @@
 package io.quorate.server.admin;
 
+import io.quorate.admin.service.OutgoingStream;
+import io.quorate.admin.service.ReplySink;
+import io.quorate.admin.service.Transfers;
+import io.quorate.admin.service.Transfers.Limit;
+import io.quorate.admin.service.Transfers.Transfer;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateSnapshot;
 import io.quorate.kv.protocol.KvSink;
@@ -11,47 +15,18 @@ import io.quorate.kv.v1.StateRequest;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.thread.DaemonThreads;
 import jakarta.inject.Singleton;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * Sends this node's state over a client port, for a backup or for the rebuild of a peer. Each
- * transfer has its own thread.
- */
+/** Sends this node's state over a client port, for a backup or for the rebuild of a peer. */
 @Singleton
 public final class StateSender implements NodeService {
-    private static final Logger LOG = LoggerFactory.getLogger(StateSender.class);
-
-    /** Writes all replies of one stream. */
-    interface Transfer<A> {
-        void sendTo(OutgoingStream<A> stream) throws IOException, InterruptedException;
-    }
-
-    /**
-     * The bound on the concurrent transfers of one kind.
-     *
-     * @param name what these transfers are called in error messages
-     */
-    record Limit(String name, int max, Semaphore free) {
-        Limit(String name, int max) {
-            this(name, max, new Semaphore(max));
-        }
-    }
 
     private final ReplicatedDatabase database;
     private final Optional<JoinPoints> joinPoints;
     private final Limit rebuilds = new Limit("states being sent", 1);
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(DaemonThreads.named("state-sender"));
+    private final Transfers transfers = new Transfers();
 
     StateSender(ReplicatedDatabase database, Optional<JoinPoints> joinPoints) {
         this.joinPoints = joinPoints;
@@ -95,46 +70,44 @@ public final class StateSender implements NodeService {
                 });
     }
 
-    /**
-     * Starts {@code transfer} on its own thread, and ends the stream of replies when it has
-     * finished.
-     *
-     * @throws ConsensusException if {@code limit} allows no further concurrent transfer, or the
-     *     node is stopping
-     */
+    /** As {@link Transfers#begin}, for the sink of a client protocol. */
     <A> KvStream begin(Limit limit, KvSink<A> sink, Failures failures, Transfer<A> transfer) {
-        if (!limit.free().tryAcquire()) {
-            throw new ConsensusError.Overloaded(limit.name(), limit.max()).asException();
-        }
-        OutgoingStream<A> stream = new OutgoingStream<>(sink);
-        try {
-            threads.execute(
-                    () -> {
-                        Optional<Throwable> failure = run(transfer, stream);
-                        limit.free().release();
-                        if (!stream.isCancelled()) {
-                            failure.map(failures::of).ifPresentOrElse(sink::fail, sink::end);
-                        }
-                    });
-        } catch (RejectedExecutionException e) {
-            throw new ConsensusException(new ConsensusError.Closed(), e);
-        }
-        return stream;
+        return streamOf(transfers.begin(limit, new ClientSink<>(sink, failures), transfer));
     }
 
-    private static <A> Optional<Throwable> run(Transfer<A> transfer, OutgoingStream<A> stream) {
-        try {
-            transfer.sendTo(stream);
-            return Optional.empty();
-        } catch (IOException e) {
-            LOG.warn("the state was not sent: {}", e.toString());
-            return Optional.of(
-                    new ConsensusError.StorageFailed("the state cannot be sent: " + e)
-                            .asException());
-        } catch (InterruptedException e) {
-            return Optional.of(new ConsensusError.Closed().asException());
-        } catch (RuntimeException | Error e) {
-            return Optional.of(e);
+    private static KvStream streamOf(OutgoingStream<?> stream) {
+        return new KvStream() {
+            @Override
+            public void wake() {
+                stream.wake();
+            }
+
+            @Override
+            public void cancel() {
+                stream.cancel();
+            }
+        };
+    }
+
+    private record ClientSink<A>(KvSink<A> sink, Failures failures) implements ReplySink<A> {
+        @Override
+        public boolean hasRoom() {
+            return sink.hasRoom();
+        }
+
+        @Override
+        public void send(A reply) {
+            sink.send(reply);
+        }
+
+        @Override
+        public void end() {
+            sink.end();
+        }
+
+        @Override
+        public void fail(Throwable failure) {
+            sink.fail(failures.of(failure));
         }
     }
 
@@ -146,7 +119,6 @@ public final class StateSender implements NodeService {
     /** Aborts the running transfers. */
     @Override
     public void stop() {
-        threads.shutdownNow();
-        DaemonThreads.awaitTermination(threads);
+        transfers.close();
     }
 }

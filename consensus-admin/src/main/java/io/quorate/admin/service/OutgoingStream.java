@@ -1,10 +1,8 @@
-package io.quorate.server.admin;
+package io.quorate.admin.service;
 
 import com.google.protobuf.ByteString;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.kv.protocol.KvSink;
-import io.quorate.kv.protocol.KvStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,25 +14,25 @@ import java.util.function.Function;
  * The sending end of a stream that carries a whole state. Its thread blocks while the receiver has
  * no capacity for another reply.
  */
-final class OutgoingStream<A> implements KvStream {
+public final class OutgoingStream<A> {
     private static final int CHUNK_BYTES = 256 << 10;
 
     /** How long the sender waits for the receiver to accept another reply. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final KvSink<A> sink;
+    private final ReplySink<A> sink;
     private boolean cancelled;
 
-    OutgoingStream(KvSink<A> sink) {
+    OutgoingStream(ReplySink<A> sink) {
         this.sink = sink;
     }
 
-    @Override
+    /** Tells the sender that the sink may have room again. */
     public synchronized void wake() {
         notifyAll();
     }
 
-    @Override
+    /** Tells the sender that the receiver has gone. */
     public synchronized void cancel() {
         cancelled = true;
         notifyAll();
@@ -44,7 +42,8 @@ final class OutgoingStream<A> implements KvStream {
         return cancelled;
     }
 
-    void send(A reply) throws IOException {
+    /** Sends a reply, once the receiver has room for it. */
+    public void send(A reply) throws IOException {
         awaitCapacity();
         sink.send(reply);
     }
@@ -69,7 +68,7 @@ final class OutgoingStream<A> implements KvStream {
     }
 
     /** A stream that sends its bytes in chunks, each in its own reply. Flush it at the end. */
-    OutputStream chunks(Function<ByteString, A> reply) {
+    public OutputStream chunks(Function<ByteString, A> reply) {
         OutputStream unbuffered =
                 new OutputStream() {
                     @Override
