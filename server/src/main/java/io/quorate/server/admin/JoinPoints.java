@@ -1,6 +1,7 @@
 package io.quorate.server.admin;
 
 import com.google.protobuf.ByteString;
+import io.quorate.admin.service.OutgoingStream;
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.StateReply;
 import io.quorate.runtime.generation.Engines;
