@@ -502,6 +502,8 @@ struct StatusReply {
   // The ID of the history that the node belongs to: the same on all nodes of a cluster, and new
   // after a restore. Empty on a standalone node, and until the node has founded or joined a cluster.
   80: string history
+  // The number of the group, if the node hosts many.
+  90: optional i32 group
 }
 
 struct SetFaultRequest {

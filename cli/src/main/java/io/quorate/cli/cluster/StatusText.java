@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.status.GroupStatus;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Colour;
 import io.quorate.cli.command.Endpoints;
@@ -18,12 +19,16 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * Prints the text of {@code status} within 80 columns: a summary of the cluster's health, then a
@@ -37,6 +42,7 @@ final class StatusText {
     private final Map<Integer, String> addresses = new TreeMap<>();
     private final ClusterVerdict verdict;
     private final Instant now;
+    private final boolean isApplication;
 
     /**
      * @param replies the replies from the nodes of one cluster, by endpoint
@@ -44,13 +50,23 @@ final class StatusText {
     StatusText(Map<String, StatusReply> replies, Instant now) {
         this.verdict = ClusterVerdict.of(replies.values(), now);
         this.now = now;
+        this.isApplication = isApplication(replies.values());
         for (StatusReply reply : replies.values()) {
             for (MemberStatus member : reply.getMembersList()) {
-                addresses.put(member.getNode(), member.getClientAddress());
+                // The replicas of an application have no address for clients.
+                addresses.put(
+                        member.getNode(),
+                        isApplication ? member.getAddress() : member.getClientAddress());
             }
             this.replies.put(reply.getNode(), reply);
         }
-        replies.forEach((endpoint, reply) -> addresses.put(reply.getNode(), endpoint));
+        if (!isApplication) {
+            replies.forEach((endpoint, reply) -> addresses.put(reply.getNode(), endpoint));
+        }
+    }
+
+    private static boolean isApplication(Collection<StatusReply> replies) {
+        return replies.stream().anyMatch(GroupStatus::isOfApplication);
     }
 
     /** Prints each cluster that the nodes belong to; usually there is only one. */
@@ -116,6 +132,9 @@ final class StatusText {
                         .filter(node -> node.condition() == NodeVerdict.Condition.DOWN)
                         .map(NodeVerdict::node)
                         .toList();
+        if (!down.isEmpty() && isApplication(nodes.replies().values())) {
+            return Optional.of(applicationAdvice(verdict, down.get(0), again));
+        }
         Optional<Integer> wiped = down.stream().filter(isWiped::test).findFirst();
         // A replacement changes the members, which needs a quorum.
         if (wiped.isPresent() && verdict.state().serves()) {
@@ -129,40 +148,58 @@ final class StatusText {
                         + again);
     }
 
-    private void print(PrintWriter out) {
+    /** The command neither starts an application's replicas, nor sees their folders. */
+    private static String applicationAdvice(ClusterVerdict verdict, int down, String again) {
+        return verdict.state().serves()
+                ? "start node %s again; if it has lost its data: quorate cluster replace %s%s"
+                        .formatted(down, down, again)
+                : "start the nodes that are down; if they are lost for good: quorate cluster salvage --help";
+    }
+
+    void print(PrintWriter out) {
         printVerdict(out);
-        boolean digests = replies.values().stream().anyMatch(reply -> !reply.getDigest().isEmpty());
-        Table table =
-                new Table(
-                        "node",
-                        "role",
-                        "lag",
-                        "heard",
-                        "version",
-                        "data",
-                        "free",
-                        digests ? "digest" : "address");
+        Map<String, Function<NodeVerdict, String>> columns = columns();
+        Table table = new Table(columns.keySet().toArray(String[]::new));
         for (NodeVerdict node : verdict.nodes()) {
-            Optional<StatusReply> reply = Optional.ofNullable(replies.get(node.node()));
-            table.row(
-                    node.node(),
-                    node.role().isEmpty() ? node.condition().word() : node.role(),
-                    lag(node),
-                    lastContact(node, reply),
-                    reply.map(StatusReply::getVersion).orElse(UNKNOWN),
-                    reply.filter(StatusReply::hasDataBytes)
-                            .map(known -> Amount.ofBytes(known.getDataBytes()))
-                            .orElse(UNKNOWN),
-                    reply.filter(known -> known.getDiskSize() > 0)
-                            .map(known -> Amount.ofBytes(known.getDiskFree()))
-                            .orElse(UNKNOWN),
-                    digests
-                            ? reply.map(StatusText::digest).orElse(UNKNOWN)
-                            : addresses.getOrDefault(node.node(), UNKNOWN));
+            table.row(columns.values().stream().map(column -> column.apply(node)).toArray());
         }
-        table.print(out, "version", "data", "lag");
+        table.print(
+                out,
+                Stream.of("library", "version", "data", "lag")
+                        .filter(columns::containsKey)
+                        .toArray(String[]::new));
         EngineText.lines(replies.values()).forEach(out::println);
         printFrontEnds(out);
+    }
+
+    /** The columns of the table of nodes, by their titles. */
+    private Map<String, Function<NodeVerdict, String>> columns() {
+        Map<String, Function<NodeVerdict, String>> columns = new LinkedHashMap<>();
+        columns.put("node", node -> String.valueOf(node.node()));
+        columns.put("role", node -> node.role().isEmpty() ? node.condition().word() : node.role());
+        columns.put("lag", StatusText::lag);
+        columns.put("heard", this::lastContact);
+        columns.put(isApplication ? "library" : "version", ofReply(StatusReply::getVersion));
+        // The files of a node with many groups belong to all of them.
+        if (replies.values().stream().noneMatch(StatusReply::hasGroup)) {
+            columns.put("data", ofReply(reply -> size(reply.hasDataBytes(), reply.getDataBytes())));
+        }
+        columns.put("free", ofReply(reply -> size(reply.getDiskSize() > 0, reply.getDiskFree())));
+        if (replies.values().stream().anyMatch(reply -> !reply.getDigest().isEmpty())) {
+            columns.put("digest", ofReply(StatusText::digest));
+        } else {
+            columns.put("address", node -> addresses.getOrDefault(node.node(), UNKNOWN));
+        }
+        return columns;
+    }
+
+    /** A column that is known only for the nodes that have replied. */
+    private Function<NodeVerdict, String> ofReply(Function<StatusReply, String> value) {
+        return node -> Optional.ofNullable(replies.get(node.node())).map(value).orElse(UNKNOWN);
+    }
+
+    private static String size(boolean isKnown, long bytes) {
+        return isKnown ? Amount.ofBytes(bytes) : UNKNOWN;
     }
 
     /** Prints a table of the client protocols other than gRPC, if any node serves one. */
@@ -223,8 +260,8 @@ final class StatusText {
     }
 
     /** The time of the last contact. A new leader may only know when the connection was lost. */
-    private String lastContact(NodeVerdict node, Optional<StatusReply> reply) {
-        if (reply.isPresent()) {
+    private String lastContact(NodeVerdict node) {
+        if (replies.containsKey(node.node())) {
             return "now";
         }
         if (node.sinceContactMillis().isPresent()) {

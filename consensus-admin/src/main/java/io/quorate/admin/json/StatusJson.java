@@ -80,6 +80,9 @@ public final class StatusJson {
                         .put("programProblem", reply.getProgramProblem())
                         .put("concerns", concerns(Concern.allOf(reply)))
                         .put("counters", counters(reply));
+        if (reply.hasGroup()) {
+            object.put("group", reply.getGroup());
+        }
         if (!reply.getDigest().isEmpty()) {
             object.put("digest", Bytes.copyOf(reply.getDigest().toByteArray()).toHex())
                     .put("digestPosition", reply.getDigestPosition());

@@ -1,5 +1,6 @@
 package io.quorate.server.disk;
 
+import io.quorate.admin.status.DataFiles;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageProvider;
@@ -12,6 +13,7 @@ import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +51,11 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     public DiskMonitor(NodeConfig config, Scheduler scheduler) {
         this.config = config;
         this.scheduler = scheduler;
-        this.data = new DataFiles(config.dataDirectory());
+        this.data =
+                new DataFiles(
+                        List.of(
+                                config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER),
+                                config.dataDirectory().resolve(NodeConfig.STORE_FOLDER)));
         this.reserve = new Reserve(new FileVolume(config.dataDirectory()), segmentBytes(config));
         check(reserve::open);
     }

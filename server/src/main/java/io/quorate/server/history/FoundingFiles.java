@@ -107,7 +107,7 @@ public record FoundingFiles(NodeConfig config) {
         Optional<Path> marker = config.foundedFile();
         if (marker.isPresent() && keepsData() && marker().isEmpty()) {
             // Not an atomic write, since nodes on one machine would share its temporary file. The
-            // next call mends what a crash has left.
+            // next start mends what a crash has left.
             Files.writeString(marker.get(), config.cluster().name() + "\n");
         }
     }

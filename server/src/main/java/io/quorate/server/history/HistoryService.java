@@ -10,9 +10,11 @@ import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
+import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +36,10 @@ final class HistoryService implements NodeService, StatusPart {
     private final HistoryGate gate;
     private final PeerConnections connections;
     private final FoundingFiles files;
-    private final Scheduler scheduler;
+    private final RecurringTask task;
     private volatile String markerClause = "";
     private volatile boolean isFounded;
+    private volatile boolean isMarked;
     private volatile boolean hasWarned;
 
     HistoryService(
@@ -45,16 +48,21 @@ final class HistoryService implements NodeService, StatusPart {
         this.config = config;
         this.gate = gate;
         this.files = new FoundingFiles(config);
-        this.scheduler = scheduler;
+        this.task =
+                new RecurringTask(
+                        scheduler,
+                        FOUNDED_POLL_MILLIS,
+                        () -> CompletableFuture.supplyAsync(this::check, scheduler::blocking));
     }
 
     @Override
     public void start() {
         markerClause = files.markerClause();
-        poll();
+        task.runWithin(check());
     }
 
-    private void poll() {
+    /** Blocks on files. Returns the milliseconds until the next check. */
+    private long check() {
         boolean hasHistory = gate.status().id().isPresent();
         if (hasHistory && !isFounded) {
             isFounded = true;
@@ -65,15 +73,14 @@ final class HistoryService implements NodeService, StatusPart {
             if (files.takeRequest()) {
                 gate.found();
             }
-            if (hasHistory) {
+            if (hasHistory && !isMarked) {
                 files.markFounded();
+                isMarked = true;
             }
         } catch (IOException e) {
             warnOnce(e);
         }
-        scheduler.after(
-                hasHistory ? FOUNDED_POLL_MILLIS : NEW_POLL_MILLIS,
-                () -> scheduler.blocking(this::poll));
+        return hasHistory ? FOUNDED_POLL_MILLIS : NEW_POLL_MILLIS;
     }
 
     private void warnOnce(IOException failure) {

@@ -1,5 +1,6 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.page.HttpFrontEnd;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.lifecycle.NodeService;
@@ -10,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the {@link Pages} of this node, if its config has an HTTP address. */
+/** Serves the {@link ServerPages} of this node, if its config has an HTTP address. */
 @Singleton
 final class HttpService implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(HttpService.class);
 
     private final NodeConfig config;
     private final NodeCredentials credentials;
-    private final Provider<Pages> pages;
+    private final Provider<ServerPages> pages;
     private final OpenPorts ports;
     private final RepairProbes probes;
     private @Nullable HttpFrontEnd http;
@@ -29,7 +30,7 @@ final class HttpService implements NodeService {
     HttpService(
             NodeConfig config,
             NodeCredentials credentials,
-            Provider<Pages> pages,
+            Provider<ServerPages> pages,
             OpenPorts ports,
             RepairProbes probes) {
         this.config = config;
@@ -49,10 +50,10 @@ final class HttpService implements NodeService {
         if (config.httpAddress().isEmpty()) {
             return;
         }
-        Pages created = pages.get();
+        ServerPages created = pages.get();
         // After a repair, RepairProbes still listens at the HTTP address. Stop it to free the port.
         probes.stop();
-        http = new HttpFrontEnd(config, credentials.tls(), created);
+        http = HttpPort.open(config, credentials.tls(), created::answer);
         ports.setHttpAddress(http.address());
         LOG.info(
                 "node {} serves its pages at {}://{}",

@@ -1,8 +1,9 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.status.RecentHistory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.kv.v1.Past;
-import io.quorate.kv.v1.PastEvent;
+import io.quorate.kv.v1.PastSecond;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.server.lifecycle.NodeService;
@@ -11,7 +12,7 @@ import io.quorate.server.status.Footprint;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 
-/** Records the last minutes of this node for the pages: its events, and a sample of each second. */
+/** Samples this node's calls and progress each second, for its {@link RecentHistory}. */
 @Singleton
 public final class NodeHistory implements NodeService {
     private static final long PERIOD_MILLIS = 1_000;
@@ -20,9 +21,7 @@ public final class NodeHistory implements NodeService {
     private final CallMeters calls;
     private final Footprint footprint;
     private final Scheduler scheduler;
-    private final RecentEvents events = new RecentEvents();
-    private final RecentSeconds seconds = new RecentSeconds();
-    private final LinkLog links = new LinkLog(events::add);
+    private final RecentHistory recent;
     private long sampledNanos;
 
     NodeHistory(
@@ -35,7 +34,7 @@ public final class NodeHistory implements NodeService {
         this.calls = calls;
         this.footprint = footprint;
         this.scheduler = scheduler;
-        engine.addListener(events);
+        this.recent = new RecentHistory(engine);
     }
 
     @Override
@@ -50,60 +49,43 @@ public final class NodeHistory implements NodeService {
         long now = scheduler.nanoTime();
         StatusReply status = report.progress();
         footprint.count(status.getApplied());
-        links.compare(status);
-        seconds.add(
-                RecentSeconds.second(
-                        now - sampledNanos,
-                        calls.writes().interval(),
-                        calls.reads().interval(),
-                        status));
+        recent.sample(status, callsWithin(now - sampledNanos));
         sampledNanos = now;
     }
 
-    RecentSeconds seconds() {
-        return seconds;
+    private PastSecond.Builder callsWithin(long nanos) {
+        CallMeter.Interval writes = calls.writes().interval();
+        CallMeter.Interval reads = calls.reads().interval();
+        return PastSecond.newBuilder()
+                .setWrites(perSecond(writes.done(), nanos))
+                .setReads(perSecond(reads.done(), nanos))
+                .setFailures(perSecond(writes.failed() + reads.failed(), nanos))
+                .setWriteP50Micros(writes.p50Micros())
+                .setWriteP99Micros(writes.p99Micros())
+                .setReadP50Micros(reads.p50Micros())
+                .setReadP99Micros(reads.p99Micros());
     }
 
-    RecentEvents events() {
-        return events;
+    private static long perSecond(long count, long nanos) {
+        return Math.round(count * 1e9 / Math.max(1, nanos));
     }
 
-    /**
-     * The events and samples after a time, in milliseconds since 1970. The current millisecond is
-     * left for the next request, since more entries may arrive in it.
-     */
+    RecentHistory recent() {
+        return recent;
+    }
+
+    /** See {@link RecentHistory#after}. */
     public Past after(long millis) {
-        long until = System.currentTimeMillis() - 1;
-        return Past.newBuilder()
-                .setNowMillis(until)
-                .addAllSeconds(
-                        seconds.after(millis).stream()
-                                .filter(second -> second.getAtMillis() <= until)
-                                .toList())
-                .addAllEvents(
-                        events.all(
-                                event ->
-                                        event.getAtMillis() > millis
-                                                && event.getAtMillis() <= until))
-                .build();
+        return recent.after(millis);
     }
 
     /** Records that damaged files were repaired. */
     public void repaired(String what) {
-        events.add(PastEvent.newBuilder().setKind("repaired").setDetail(what));
+        recent.repaired(what);
     }
 
     /** Records a change of engine. */
     public void engineChanged(Generation generation) {
-        events.add(
-                PastEvent.newBuilder()
-                        .setKind("engine_changed")
-                        .setEpoch(generation.epochs())
-                        .setPosition(generation.start())
-                        .setDetail(
-                                "engine "
-                                        + generation.engine()
-                                        + " serves, generation "
-                                        + generation.number()));
+        recent.engineChanged(generation);
     }
 }

@@ -1,24 +1,30 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.page.OperatorCommands;
+import io.quorate.admin.page.ShownNode;
+import io.quorate.admin.status.Readiness;
+import io.quorate.admin.status.RecentHistory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.protocol.FrontEndGauge;
+import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
+import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
+import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OpenPorts;
-import io.quorate.server.status.Readiness;
 import io.quorate.server.status.ServingCheck;
 import io.quorate.server.writable.WriteCheck;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +32,7 @@ import java.util.concurrent.CompletionStage;
 
 /** The data that a node shows over HTTP. Any thread may call it. */
 @Singleton
-final class NodeView {
+final class NodeView implements ShownNode {
     private final NodeConfig config;
     private final NodeStatus status;
     private final OpenPorts ports;
@@ -36,6 +42,8 @@ final class NodeView {
     private final DivergenceMonitor divergence;
     private final ServingCheck serving;
     private final WriteCheck writes;
+    private final NodeHistory history;
+    private final PeerConnections connections;
 
     NodeView(
             NodeConfig config,
@@ -46,7 +54,9 @@ final class NodeView {
             Clocks clocks,
             DivergenceMonitor divergence,
             ServingCheck serving,
-            WriteCheck writes) {
+            WriteCheck writes,
+            NodeHistory history,
+            PeerConnections connections) {
         this.config = config;
         this.status = status;
         this.ports = ports;
@@ -56,15 +66,42 @@ final class NodeView {
         this.divergence = divergence;
         this.serving = serving;
         this.writes = writes;
+        this.history = history;
+        this.connections = connections;
     }
 
-    StatusReply status() {
+    @Override
+    public StatusReply status() {
         return status.get().build();
     }
 
-    /** The address at which the node serves clients, {@code host:port}. */
-    String clientAddress() {
+    @Override
+    public RecentHistory history() {
+        return history.recent();
+    }
+
+    @Override
+    public String endpoint() {
         return ports.clientAddress();
+    }
+
+    @Override
+    public CompletionStage<StatusReply> statusOf(int node, StatusRequest request) {
+        String address =
+                status().getMembersList().stream()
+                        .filter(member -> member.getNode() == node)
+                        .findFirst()
+                        .map(MemberStatus::getClientAddress)
+                        .orElse("");
+        return address.isEmpty()
+                ? CompletableFuture.failedFuture(
+                        new IllegalStateException("its address for clients is not known"))
+                : connections.call(address, KvMethod.STATUS, request, POLL_TIMEOUT.toNanos());
+    }
+
+    @Override
+    public OperatorCommands commands(List<StatusReply> replies, boolean isOperator) {
+        return ServerCommands.of(this, config, replies, isOperator);
     }
 
     List<FrontEndGauge> frontEndGauges() {
@@ -93,37 +130,29 @@ final class NodeView {
         return clocks.offsetMillis();
     }
 
-    /** The node's settings, by key. */
-    Map<String, String> config() {
-        return config.values();
-    }
-
-    /** Waits for the outcome of an election that is in progress, for a few seconds at most. */
-    void awaitElection() {
+    @Override
+    public void awaitElection() {
         serving.settledState().join();
     }
 
-    /** What stops writes at a node that is ready otherwise. It completes within a few seconds. */
-    CompletableFuture<Optional<WriteObstacle>> writeObstacle() {
-        return writes.obstacle();
+    @Override
+    public CompletionStage<Optional<String>> writeProblem() {
+        return writes.obstacle().thenApply(found -> found.map(WriteObstacle::text));
     }
 
-    /**
-     * The reason why the node is not ready for reads; empty if it is ready. Never completes
-     * exceptionally, and may not complete while the node is catching up.
-     */
-    CompletionStage<Optional<String>> notReady() {
+    @Override
+    public CompletionStage<Optional<String>> readProblem() {
         // The read may have been on its way to a leader that was lost just then.
-        return readProblem()
+        return checkReads()
                 .thenCompose(
                         problem ->
                                 problem.isEmpty()
                                         ? CompletableFuture.completedFuture(problem)
                                         : serving.settledState()
-                                                .thenCompose(state -> readProblem()));
+                                                .thenCompose(state -> checkReads()));
     }
 
-    private CompletionStage<Optional<String>> readProblem() {
+    private CompletionStage<Optional<String>> checkReads() {
         if (divergence.divergence().isPresent()) {
             return CompletableFuture.completedFuture(Optional.of("has diverged"));
         }

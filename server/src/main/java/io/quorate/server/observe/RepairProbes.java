@@ -1,8 +1,9 @@
 package io.quorate.server.observe;
 
+import io.quorate.admin.page.HttpFrontEnd;
+import io.quorate.admin.page.Reply;
+import io.quorate.admin.page.Request;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.observe.HttpFrontEnd.Reply;
-import io.quorate.server.observe.HttpFrontEnd.Request;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +29,7 @@ public final class RepairProbes {
             return;
         }
         try {
-            http = new HttpFrontEnd(config, config.clients().tls(), RepairProbes::answer);
+            http = HttpPort.open(config, config.clients().tls(), RepairProbes::answer);
         } catch (IllegalStateException e) {
             LOG.warn("node {} answers no probes: {}", config.self(), e.getMessage());
         }

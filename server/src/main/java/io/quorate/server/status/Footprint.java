@@ -1,14 +1,11 @@
 package io.quorate.server.status;
 
+import io.quorate.admin.status.ProcessMemory;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.thread.Readers;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,11 +16,6 @@ import java.util.function.LongSupplier;
 /** The size of a node: its keys, and its use of memory and disk. */
 @Singleton
 public final class Footprint implements StatusPart {
-
-    /** Contains a line such as "VmRSS: 123456 kB". Exists only on Linux. */
-    private static final Path PROCESS = Path.of("/proc/self/status");
-
-    private static final String RESIDENT = "VmRSS:";
 
     /**
      * The usual time between two counts of the keys. Each count makes the store read all its files.
@@ -64,7 +56,7 @@ public final class Footprint implements StatusPart {
     @Override
     public void addTo(StatusReply.Builder status) {
         status.setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - started));
-        residentBytes().ifPresent(status::setMemoryBytes);
+        ProcessMemory.residentBytes().ifPresent(status::setMemoryBytes);
         keys.ifPresent(status::setKeys);
         count(status.getApplied());
     }
@@ -96,21 +88,5 @@ public final class Footprint implements StatusPart {
         } finally {
             counting.set(false);
         }
-    }
-
-    private static OptionalLong residentBytes() {
-        try {
-            String text = Files.readString(PROCESS, StandardCharsets.ISO_8859_1);
-            int label = text.indexOf(RESIDENT);
-            if (label >= 0) {
-                String kibibytes =
-                        text.substring(label + RESIDENT.length(), text.indexOf("kB", label));
-                return OptionalLong.of(Long.parseLong(kibibytes.strip()) << 10);
-            }
-        } catch (IOException | RuntimeException e) {
-            // The resident size stays unknown: this is not Linux, or its status file in /proc has
-            // another format.
-        }
-        return OptionalLong.empty();
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.server.status;
 
-import io.quorate.kv.health.Concern;
+import io.quorate.admin.status.StatusNotes;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Version;
@@ -28,9 +28,7 @@ public final class NodeStatus {
                         .setStore(config.store())
                         .setVersion(Version.TEXT);
         parts.forEach(part -> part.addTo(status));
-        if (status.getConcernsCount() > 0) {
-            Concern.allOf(status.build()).forEach(each -> StatusPart.explain(status, each.text()));
-        }
+        StatusNotes.explainConcerns(status);
         return status;
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.server.status;
 
-import io.quorate.api.HostPort;
+import io.quorate.admin.status.AdvertisedAddress;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.StatusReply;
@@ -75,17 +75,7 @@ public final class OpenPorts implements StatusPart {
      * this node's peer address.
      */
     public String advertised(String listening) {
-        Optional<HostPort> wildcard =
-                HostPort.findLenient(listening)
-                        .filter(at -> at.host().matches("0\\.0\\.0\\.0|[0:]+"));
-        Optional<String> host =
-                config.members().stream()
-                        .filter(member -> member.id().equals(config.self()))
-                        .flatMap(member -> HostPort.findLenient(member.address()).stream())
-                        .map(HostPort::host)
-                        .findFirst();
-        return wildcard.flatMap(at -> host.map(name -> new HostPort(name, at.port()).toString()))
-                .orElse(listening);
+        return AdvertisedAddress.of(listening, config.self(), config.members());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.server.status;
 
+import io.quorate.admin.status.ClusterHealth;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;

@@ -2,6 +2,8 @@ package io.quorate.server.status;
 
 import io.micronaut.core.annotation.Order;
 import io.micronaut.core.order.Ordered;
+import io.quorate.admin.status.ClusterHealth;
+import io.quorate.admin.status.MemberReport;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;

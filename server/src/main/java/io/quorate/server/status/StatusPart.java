@@ -1,5 +1,7 @@
 package io.quorate.server.status;
 
+import io.quorate.admin.status.StatusNotes;
+import io.quorate.api.Concern;
 import io.quorate.kv.v1.StatusReply;
 
 /**
@@ -31,15 +33,11 @@ public interface StatusPart {
             String problem,
             String remedy,
             String command) {
-        status.addConcernsBuilder()
-                .setKind(kind.word())
-                .setProblem(problem)
-                .setRemedy(remedy)
-                .setCommand(command);
+        StatusNotes.concern(status, new Concern(kind.word(), problem, remedy, command));
     }
 
     /** Appends a clause to the explanation of a status. */
     static void explain(StatusReply.Builder status, String clause) {
-        status.setExplanation(status.getExplanation() + "; " + clause);
+        StatusNotes.explain(status, clause);
     }
 }

@@ -1,0 +1,80 @@
+package io.quorate.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.kv.v1.MemberStatus;
+import io.quorate.kv.v1.StatusReply;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The status of an application's group of three, whose leader is node 1. */
+class StatusTextTest {
+
+    private static StatusReply.Builder replica(int node) {
+        StatusReply.Builder status =
+                StatusReply.newBuilder()
+                        .setNode(node)
+                        .setMode("application")
+                        .setHealth("running")
+                        .setRole(node == 1 ? "leader" : "follower")
+                        .setLeading(node == 1)
+                        .setLeader(1)
+                        .setQuorum("majority")
+                        .setVersion("0.4.0")
+                        .setDataBytes(2_000);
+        for (int id = 1; id <= 3; id++) {
+            status.addMembers(
+                    MemberStatus.newBuilder()
+                            .setNode(id)
+                            .setVotes(true)
+                            .setAddress("host" + id + ":7100")
+                            .setSinceContactMillis(id == 3 ? 60_000 : 1));
+        }
+        return status;
+    }
+
+    private static NodeReplies replies(StatusReply.Builder... statuses) {
+        NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
+        for (StatusReply.Builder status : statuses) {
+            nodes.add("localhost:7200/" + status.getNode(), status.build());
+        }
+        return nodes;
+    }
+
+    private static List<String> lines(NodeReplies nodes) {
+        StringWriter text = new StringWriter();
+        new StatusText(nodes.replies(), Instant.now()).print(new PrintWriter(text));
+        return text.toString().lines().map(line -> line.replaceAll(" +", " ")).toList();
+    }
+
+    @Test
+    void replicasAreShownWithTheirPeerAddresses() {
+        assertThat(lines(replies(replica(1), replica(2))))
+                .contains(
+                        "node role lag heard library data free address",
+                        "2 follower 0 now 0.4.0 2.0 kB - host2:7100")
+                .anyMatch(line -> line.matches("3 down .* host3:7100"));
+    }
+
+    @Test
+    void groupOfANodeHasNoDataOfItsOwn() {
+        assertThat(lines(replies(replica(1).setGroup(0), replica(2).setGroup(0))))
+                .contains("node role lag heard library free address");
+    }
+
+    @Test
+    void adviceNeverStartsAServer() {
+        assertThat(
+                        StatusText.advice(
+                                replies(replica(1), replica(2)), any -> true, any -> false, " --x"))
+                .contains(
+                        "start node 3 again; if it has lost its data: quorate cluster replace 3 --x");
+        assertThat(StatusText.advice(replies(replica(1)), any -> true, any -> false, ""))
+                .hasValueSatisfying(
+                        text -> assertThat(text).startsWith("start the nodes that are down"));
+    }
+}

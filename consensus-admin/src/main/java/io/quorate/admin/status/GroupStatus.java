@@ -1,0 +1,134 @@
+package io.quorate.admin.status;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Replica;
+import io.quorate.kv.health.NodeHealth;
+import io.quorate.kv.v1.ClusterHealthReply;
+import io.quorate.kv.v1.PastSecond;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The status of an application's replica. Thread-safe; no method blocks. */
+public final class GroupStatus {
+
+    private static final String MODE = "application";
+
+    private static final long HISTORY_NANOS = TimeUnit.SECONDS.toNanos(RecentHistory.SECONDS_MAX);
+
+    private final Replica replica;
+    private final Consumer<StatusReply.Builder> node;
+    private final MemberReport member;
+    private final RecentHistory history;
+    private volatile long viewedNanos = System.nanoTime() - HISTORY_NANOS;
+    private int sampledGeneration;
+
+    /**
+     * @param node adds the fields of the replica's node
+     */
+    GroupStatus(Replica replica, Consumer<StatusReply.Builder> node) {
+        this.replica = replica;
+        this.node = node;
+        this.member = new MemberReport(replica.engine(), replica::links, peer -> "");
+        this.history = new RecentHistory(replica.engine());
+        this.sampledGeneration = generation().map(Generation::number).orElse(0);
+    }
+
+    /** Whether a status is that of an application's replica, and not of a key-value server. */
+    public static boolean isOfApplication(StatusReply status) {
+        return status.getMode().equals(MODE);
+    }
+
+    public Replica replica() {
+        return replica;
+    }
+
+    /** The present status, without a digest. */
+    public StatusReply.Builder status(StatusRequest request) {
+        StatusReply.Builder status =
+                StatusReply.newBuilder()
+                        .setNode(replica.engine().status().node().value())
+                        .setCluster(Group.of(replica).context().cluster().name())
+                        .setMode(MODE);
+        member.addTo(status);
+        replica.failure().ifPresent(failure -> addFailure(status, failure));
+        replica.history().id().ifPresent(status::setHistory);
+        replica.concerns().forEach(concern -> StatusNotes.concern(status, concern));
+        node.accept(status);
+        StatusNotes.explainConcerns(status);
+        if (request.hasPastAfterMillis()) {
+            status.setPast(history().after(request.getPastAfterMillis()));
+        }
+        return status;
+    }
+
+    /** A replica may have failed for damage in its files, while its engine only reports a close. */
+    private static void addFailure(StatusReply.Builder status, ConsensusError failure) {
+        status.setHealth(NodeHealth.FAILED.word());
+        if (!status.getExplanation().contains(failure.message())) {
+            StatusNotes.explain(status, failure.message());
+        }
+    }
+
+    /**
+     * The health of the whole group. Of the members' concerns, it considers only this replica's.
+     *
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.NotLeader} if this
+     *     replica does not lead
+     */
+    public ClusterHealthReply clusterHealth() {
+        boolean hasConcern = status(StatusRequest.getDefaultInstance()).getConcernsCount() > 0;
+        return member.clusterHealth(peer -> "", any -> hasConcern);
+    }
+
+    /** As {@link Readiness#problem}, but also for a replica that has failed or is no member. */
+    public CompletionStage<Optional<String>> readProblem() {
+        EngineStatus status = replica.engine().status();
+        Optional<String> problem =
+                replica.failure().map(failure -> "has failed: " + failure.message());
+        if (status.health() == EngineStatus.Health.RUNNING
+                && !status.membership().contains(status.node())) {
+            problem = problem.or(() -> Optional.of("is not a member"));
+        }
+        return problem.isPresent()
+                ? CompletableFuture.completedFuture(problem)
+                : Readiness.problem(replica.engine());
+    }
+
+    /** The recent history, for someone who views it. */
+    public RecentHistory history() {
+        viewedNanos = System.nanoTime();
+        return history;
+    }
+
+    /** Whether the history was viewed within the time that it covers. */
+    boolean isViewed() {
+        return System.nanoTime() - viewedNanos < HISTORY_NANOS;
+    }
+
+    /** Records the second that ends now. */
+    synchronized void sample() {
+        generation()
+                .filter(now -> now.number() > sampledGeneration)
+                .ifPresent(
+                        now -> {
+                            sampledGeneration = now.number();
+                            history.engineChanged(now);
+                        });
+        history.sample(member.progress(), PastSecond.newBuilder());
+    }
+
+    private Optional<Generation> generation() {
+        return replica.engine() instanceof SwitchableEngine switchable
+                ? switchable.generation()
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,179 @@
+package io.quorate.admin.status;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.kv.v1.ClusterHealthReply;
+import io.quorate.kv.v1.LinkStatus;
+import io.quorate.kv.v1.MemberStatus;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.generation.ChangeStep;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.SwitchableEngine;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Reports the engine, the members and the links of a group's member. Thread-safe. */
+public final class MemberReport {
+    private final ConsensusEngine engine;
+    private final Supplier<List<PeerLink>> peerLinks;
+    private final Function<Member, String> clientAddress;
+
+    /**
+     * Creates the report of one replica.
+     *
+     * @param clientAddress the address at which a member serves clients; empty if there is none
+     */
+    public MemberReport(
+            ConsensusEngine engine,
+            Supplier<List<PeerLink>> peerLinks,
+            Function<Member, String> clientAddress) {
+        this.engine = engine;
+        this.peerLinks = peerLinks;
+        this.clientAddress = clientAddress;
+    }
+
+    /** Adds the engine's fields, and begins the explanation. */
+    public void addTo(StatusReply.Builder reply) {
+        EngineStatus status = engine.status();
+        List<PeerLink> links = peerLinks.get();
+        reply.setEngine(status.engine());
+        if (engine instanceof SwitchableEngine switchable) {
+            switchable
+                    .generation()
+                    .ifPresent(known -> addGeneration(reply, known, switchable.step()));
+        }
+        reply.mergeFrom(progress(status, links))
+                .setHealth(status.health().name().toLowerCase(Locale.ROOT))
+                .setRole(status.role())
+                .setSnapshotPosition(status.snapshotPosition())
+                .setQuorum(engine.quorum())
+                .setDownAfterMillis(ClusterHealth.downAfter(engine).toMillis())
+                .putAllCounters(engine.counters())
+                .setExplanation(engine.explain());
+        if (status.leader().isEmpty() && status.health() == EngineStatus.Health.RUNNING) {
+            explainLinks(reply, status, links);
+        }
+        MissingVoters.of(engine.quorum(), status, links)
+                .ifPresent(missing -> StatusNotes.explain(reply, missing + MissingVoters.ADVICE));
+    }
+
+    private static void addGeneration(
+            StatusReply.Builder reply, Generation generation, ChangeStep step) {
+        reply.setEngine(generation.engine())
+                .setGeneration(generation.number())
+                .setEpochOffset(generation.epochs())
+                .setFirstEngine(generation.origin())
+                .setEngineChange(
+                        step == ChangeStep.NONE ? "" : step.name().toLowerCase(Locale.ROOT));
+    }
+
+    private static void explainLinks(
+            StatusReply.Builder reply, EngineStatus status, List<PeerLink> links) {
+        for (PeerLink link : links) {
+            link.problem()
+                    .filter(problem -> status.membership().contains(link.peer()))
+                    .ifPresent(
+                            problem ->
+                                    StatusNotes.explain(
+                                            reply,
+                                            "no connection to node "
+                                                    + link.peer()
+                                                    + ": "
+                                                    + problem));
+        }
+    }
+
+    /**
+     * A partial status, with only the log positions, the leader, the epoch, the members and the
+     * links to peers. It is cheap enough to be sampled every second.
+     */
+    public StatusReply progress() {
+        return progress(engine.status(), peerLinks.get());
+    }
+
+    private StatusReply progress(EngineStatus status, List<PeerLink> links) {
+        StatusReply.Builder reply = positions(status);
+        status.membership().members().forEach(member -> reply.addMembers(member(member, status)));
+        links.forEach(link -> reply.addLinks(link(link)));
+        return reply.build();
+    }
+
+    /** A status with only the log positions, the leader and the epoch. */
+    public static StatusReply.Builder positions(EngineStatus status) {
+        return StatusReply.newBuilder()
+                .setLeading(status.leading())
+                .setLeader(status.leader().map(NodeId::value).orElse(0))
+                .setEpoch(status.epoch())
+                .setDecided(status.decided())
+                .setApplied(status.applied());
+    }
+
+    /**
+     * The health of the whole group.
+     *
+     * @param address the address at which a member serves the caller's protocol
+     * @param needsPerson whether a member is known to have a concern
+     * @throws io.quorate.api.ConsensusException with {@code NotLeader} if this node does not lead
+     */
+    public ClusterHealthReply clusterHealth(
+            Function<Member, String> address, Predicate<NodeId> needsPerson) {
+        return ClusterHealth.considering(
+                ClusterHealth.replicated(
+                        engine.status(), engine.quorum(), ClusterHealth.downAfter(engine), address),
+                needsPerson);
+    }
+
+    /** The reason why there is no leader, if too few voters are up. */
+    public Optional<String> missingVoters() {
+        return MissingVoters.of(engine.quorum(), engine.status(), peerLinks.get());
+    }
+
+    private MemberStatus member(Member member, EngineStatus status) {
+        MemberStatus.Builder reply =
+                MemberStatus.newBuilder()
+                        .setNode(member.id().value())
+                        .setAddress(member.address())
+                        .setClientAddress(clientAddress.apply(member))
+                        .setVotes(member.isVoter());
+        for (EngineStatus.Peer peer : status.peers()) {
+            if (peer.id().equals(member.id()) && peer.matched() >= 0) {
+                reply.setMatched(peer.matched());
+            }
+            if (peer.id().equals(member.id()) && peer.sinceContactMillis() >= 0) {
+                reply.setSinceContactMillis(peer.sinceContactMillis());
+            }
+        }
+        return reply.build();
+    }
+
+    private static LinkStatus link(PeerLink link) {
+        LinkStatus.Builder reply =
+                LinkStatus.newBuilder()
+                        .setNode(link.peer().value())
+                        .setAddress(link.address())
+                        .setConnected(link.connected())
+                        .setProblem(link.problem().orElse(""))
+                        .setSent(link.sent())
+                        .setSentBytes(link.sentBytes())
+                        .setBatches(link.batches())
+                        .setEncodedBytes(link.encodedBytes())
+                        .setWireBytes(link.wireBytes())
+                        .setReceived(link.received())
+                        .setReceivedBytes(link.receivedBytes())
+                        .setDropped(link.dropped())
+                        .setQueued(link.queued())
+                        .setConnects(link.connects())
+                        .setRoundTripNanos(link.roundTripNanos());
+        if (link.lostMillis() >= 0) {
+            reply.setLostMillis(link.lostMillis());
+        }
+        return reply.build();
+    }
+}

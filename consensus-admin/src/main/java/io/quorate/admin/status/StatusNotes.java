@@ -1,0 +1,31 @@
+package io.quorate.admin.status;
+
+import io.quorate.api.Concern;
+import io.quorate.kv.v1.StatusReply;
+
+/** Adds the texts for people to a status: its concerns, and the clauses of its explanation. */
+public final class StatusNotes {
+
+    private StatusNotes() {}
+
+    public static void concern(StatusReply.Builder status, Concern concern) {
+        status.addConcernsBuilder()
+                .setKind(concern.kind())
+                .setProblem(concern.problem())
+                .setRemedy(concern.remedy())
+                .setCommand(concern.command());
+    }
+
+    /** Appends a clause to the explanation. */
+    public static void explain(StatusReply.Builder status, String clause) {
+        status.setExplanation(status.getExplanation() + "; " + clause);
+    }
+
+    /** Appends all concerns to the explanation. Call it after the last one was added. */
+    public static void explainConcerns(StatusReply.Builder status) {
+        if (status.getConcernsCount() > 0) {
+            io.quorate.kv.health.Concern.allOf(status.build())
+                    .forEach(each -> explain(status, each.text()));
+        }
+    }
+}

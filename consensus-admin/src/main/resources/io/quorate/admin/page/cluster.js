@@ -1,0 +1,159 @@
+// The verdict on the cluster, the advice, and a card for each node.
+
+import { byId, element, show, showAttribute } from "./dom.js";
+import { ago, asked, bytes, capital, count, duration, isApplication, newest, number, term, time, withTimes } from "./words.js";
+
+const TONES = { healthy: "good", degraded: "warn", "read-only": "bad", "no leader": "warn", "no quorum": "bad", silent: "bad" };
+const SIGNS = { good: "✓", warn: "!", bad: "✕" };
+const COLOURS = { good: "#1a7f42", warn: "#c77700", bad: "#c4281f" };
+
+const STEPS = { asking: ", about to change", sealed: ", sealed", fetching: ", fetching the state", completing: ", taking its first snapshot" };
+
+const nameOf = cluster => asked(cluster).group === undefined ? cluster.name : `${cluster.name}, group ${asked(cluster).group}`;
+
+export function showVerdict(cluster) {
+  const { state, reasons } = cluster.verdict;
+  const { engine, generation } = newest(cluster);
+  const served = engine ? ` on ${engine}, generation ${generation},` : "";
+  showHead(state, capital(state), [element("strong", {}, nameOf(cluster)), `${served} seen from node ${cluster.asked}`], reasons.map(withTimes));
+  document.title = `${SIGNS[TONES[state]]} ${capital(state)}: ${nameOf(cluster)}`;
+  byId("main").removeAttribute("data-old");
+  showCommands("advice-list", cluster.advice, cluster);
+  byId("advice").hidden = cluster.advice.length === 0;
+  showCommands("commands-list", cluster.commands, cluster);
+}
+
+/** Shown when the node that serves this page does not respond; the cluster may still be healthy. */
+export function showSilence(cluster, since, why, seenAt) {
+  const others = cluster ? cluster.nodes.filter(node => node.node !== cluster.asked && !node.error && pageOf(node, cluster) !== null) : [];
+  const self = cluster ? `Node ${cluster.asked}` : "This node";
+  showHead("silent", `${self} does not answer`, [element("strong", {}, cluster ? nameOf(cluster) : "Quorate")], [
+    `since ${time(since, true)}: ${why}`,
+    others.length === 0 ? "asking again each second" : ["see the cluster from ", links(others, cluster)],
+    ...seenAt === null ? [] : [`all below is as of ${time(seenAt, true)}`]]);
+  byId("main").setAttribute("data-old", "");
+  document.title = `✕ ${self} does not answer`;
+}
+
+function links(others, cluster) {
+  return others.flatMap((node, index) =>
+    [index === 0 ? "" : ", ", element("a", { href: pageOf(node, cluster) }, `node ${node.node}`)]);
+}
+
+function showHead(state, title, name, reasons) {
+  const tone = TONES[state];
+  showAttribute(byId("verdict"), "data-tone", tone);
+  show(byId("name"), name);
+  show(byId("state"), title);
+  show(byId("reasons"), reasons.map(reason => element("li", {}, reason)));
+  showAttribute(byId("icon"), "href", icon(tone));
+}
+
+function icon(tone) {
+  const text = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32"><rect width="32" height="32" rx="8" fill="${COLOURS[tone]}"/>`
+    + `<text x="16" y="24" font-size="24" font-weight="700" font-family="sans-serif" text-anchor="middle" fill="#fff">${SIGNS[tone]}</text></svg>`;
+  return "data:image/svg+xml," + encodeURIComponent(text);
+}
+
+function showCommands(list, lines, cluster) {
+  show(byId(list), lines.map(line => {
+    const link = pageLink(cluster.nodes.find(node => node.node === line.pageOf) || {}, cluster);
+    return element("li", {}, withTimes(line.text), link && [" ", link], line.command === "" ? null : copyable(line.command));
+  }));
+}
+
+/** Each word and each item of a list has a box, so that no line breaks within an option or an address. */
+function copyable(command) {
+  const words = command.split(/( )|(?<=,)/).filter(Boolean).map(word => word === " " ? word : element("span", {}, word));
+  return element("div", { class: "command" }, element("code", {}, words),
+    element("button", { type: "button", title: `Copy: ${command}` }, document.body.dataset.copied === command ? "Copied" : "Copy"));
+}
+
+function pageLink(node, cluster) {
+  const page = pageOf(node, cluster);
+  return page && element("a", { href: page }, `Page of node ${node.node}`);
+}
+
+/**
+ * The address of a node's page as the viewer reaches it; null if there is none. A loopback name is
+ * right only on the node's own machine, which may be that of this page.
+ */
+function pageOf(node, cluster) {
+  if (!node.page || !URL.canParse(node.page)) {
+    return null;
+  }
+  const page = new URL(node.page);
+  if (["localhost", "127.0.0.1", "[::1]"].includes(page.hostname)) {
+    if (host(node) !== host(asked(cluster))) {
+      return null;
+    }
+    page.hostname = location.hostname;
+  }
+  return page.href;
+}
+
+const host = node => node.endpoint.replace(/:\d+$/, "");
+
+export function showNodes(cluster) {
+  show(byId("nodes"), cluster.members.map(member =>
+    card(member, cluster.nodes.find(node => node.node === member.node) || {}, cluster)));
+}
+
+function card(member, node, cluster) {
+  const answers = node.role !== undefined;
+  const needsPerson = member.diskFull || member.clockAheadMillis !== 0 || node.concerns?.length > 0;
+  const tone = member.condition === "up" ? needsPerson ? "warn" : "good"
+    : ["down", "stopped"].includes(member.condition) ? "bad" : "warn";
+  const leads = member.node === cluster.verdict.leader && node.mode !== "standalone";
+  const figures = [["address", node.endpoint || "unknown"],
+    ...answers ? present(member, node, cluster.verdict.leader) : absent(member)];
+  const place = member.node === cluster.asked ? "the node of this page" : answers ? pageLink(node, cluster) : null;
+  return element("li", { class: leads ? "node leads" : "node", "data-tone": tone },
+    element("h3", {}, `Node ${member.node}`, element("span", { class: "role" }, role(member, node, leads))),
+    element("p", { class: "condition" }, condition(member, node)),
+    element("dl", {}, figures.map(([term, value]) => [element("dt", {}, term), element("dd", {}, value)])),
+    place === null ? null : element("p", { class: "note" }, place));
+}
+
+function role(member, node, leads) {
+  // Without a quorum, the last leader briefly still believes that it leads.
+  const own = node.leading ? "" : member.role;
+  return leads ? "leader" : !member.votes ? "learner" : own;
+}
+
+function condition(member, node) {
+  const since = member.sinceMillis === null ? "" : ` since ${time(member.sinceMillis)}`;
+  const up = node.uptimeMillis ? `up for ${duration(node.uptimeMillis)}` : "up";
+  return (member.condition === "up" ? up : member.condition + since) + (member.diskFull ? ", disk full" : "")
+    + (member.clockAheadMillis === 0 ? "" : ", clock wrong");
+}
+
+const behind = member => member.lag === 0 ? "nothing" : count(member.lag, "position");
+
+function present(member, node, leader) {
+  const free = node.diskSize > 0 ? `, ${bytes(node.diskFree)} free` : "";
+  const inCluster = [
+    // Without a leader, the commit position of the cluster is unknown.
+    leader === member.node || leader === 0 ? ["term", term(node.epoch, node)] : ["behind", behind(member)],
+    // This node has just responded, so its last contact with peers matters only if it is cut off.
+    ["last contact", ago(member.condition === "cut off" ? member.sinceContactMillis : 0)],
+    ["engine", node.engine + (STEPS[node.engineChange] || "")]];
+  return [
+    ...node.mode === "standalone" ? [] : inCluster,
+    ...isApplication(node) ? [] : [["keys", number(node.keys)]],
+    // The files of a node with many groups belong to all of them.
+    node.group === undefined ? ["on disk", node.dataBytes === 0 ? "nothing" : bytes(node.dataBytes) + free] : ["free on disk", bytes(node.diskFree)],
+    ["memory", bytes(node.memoryBytes)],
+    [isApplication(node) ? "library" : "version", node.version || "unknown"]];
+}
+
+function absent(member) {
+  const figures = [];
+  if (member.sinceContactMillis !== null) {
+    figures.push(["last contact", ago(member.sinceContactMillis)]);
+  }
+  if (member.lag > 0) {
+    figures.push(["behind", behind(member)]);
+  }
+  return figures;
+}

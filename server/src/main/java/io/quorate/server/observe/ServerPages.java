@@ -1,0 +1,86 @@
+package io.quorate.server.observe;
+
+import io.quorate.admin.json.Json;
+import io.quorate.admin.page.Pages;
+import io.quorate.admin.page.Reply;
+import io.quorate.admin.page.Request;
+import io.quorate.admin.wire.Role;
+import io.quorate.api.Bytes;
+import io.quorate.api.HostPort;
+import io.quorate.server.access.Gate;
+import io.quorate.server.config.LogConfig;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.log.Logging;
+import jakarta.inject.Singleton;
+import java.net.InetAddress;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The {@link Pages} of every group, and those that only a server has. */
+@Singleton
+final class ServerPages {
+
+    private static final Pattern SECRET = Pattern.compile(".*(password|secret|token)");
+
+    private final NodeConfig config;
+    private final Metrics metrics;
+    private final Pages pages;
+
+    ServerPages(NodeConfig config, NodeView view, Metrics metrics, Gate gate) {
+        this.config = config;
+        this.metrics = metrics;
+        this.pages = new Pages(view, gate.guard());
+        pages.add("/metrics", Role.READ, request -> metrics());
+        pages.add("/config", Role.ADMIN, request -> config());
+        pages.addChangeable("/log-level", this::logLevel);
+    }
+
+    Reply answer(Request request) {
+        return pages.answer(request);
+    }
+
+    private Reply metrics() {
+        return new Reply(
+                200, "text/plain; version=0.0.4; charset=utf-8", Bytes.utf8(metrics.scrape()));
+    }
+
+    private Reply config() {
+        Json json = new Json();
+        config.values()
+                .forEach((key, value) -> json.put(key, isSecret(key, value) ? "***" : value));
+        return Reply.json(json);
+    }
+
+    private static boolean isSecret(String key, String value) {
+        return !value.isEmpty() && SECRET.matcher(key).matches();
+    }
+
+    private Reply logLevel(Request request) {
+        if (!request.method().equals("PUT")) {
+            return Reply.text(200, Logging.level().orElse("unknown"));
+        }
+        // Check the Host header too: with DNS rebinding, another site can point its own
+        // name at this machine.
+        if (request.caller().address().filter(InetAddress::isLoopbackAddress).isEmpty()
+                || !isLoopback(request.host())) {
+            return Reply.text(
+                    403, "the level is changed from the node's own machine, at localhost");
+        }
+        String requested = request.parameter("level").orElse("").toUpperCase(Locale.ROOT);
+        for (LogConfig.Level level : LogConfig.Level.values()) {
+            if (level.name().equals(requested)) {
+                return Logging.setLevel(level)
+                        ? Reply.text(200, requested.toLowerCase(Locale.ROOT))
+                        : Reply.text(409, "the process does not log through logback");
+            }
+        }
+        return Reply.text(400, "use PUT /log-level?level=error, warn, info or debug");
+    }
+
+    /** Whether a {@code Host} header names the loopback interface. */
+    private static boolean isLoopback(String hostHeader) {
+        // The header has no port if the client used the default port.
+        return HostPort.isLoopback(
+                HostPort.findLenient(hostHeader).map(HostPort::host).orElse(hostHeader));
+    }
+}

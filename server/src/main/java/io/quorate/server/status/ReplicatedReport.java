@@ -1,0 +1,67 @@
+package io.quorate.server.status;
+
+import io.micronaut.core.annotation.Order;
+import io.micronaut.core.order.Ordered;
+import io.quorate.admin.status.MemberReport;
+import io.quorate.api.Member;
+import io.quorate.api.Transport;
+import io.quorate.kv.v1.ClusterHealthReply;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.peer.PeerDirectory;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The engine's part of the status of a node in a cluster. */
+@Singleton
+@Replicated
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class ReplicatedReport implements EngineReport {
+    private final NodeConfig config;
+    private final MemberReport member;
+    private final PeerDirectory peers;
+    private final OwnHealth health;
+
+    ReplicatedReport(
+            NodeConfig config,
+            SwitchableEngine engine,
+            Transport transport,
+            PeerDirectory peers,
+            OwnHealth health) {
+        this.config = config;
+        this.member = new MemberReport(engine, transport::links, peers::clientAddress);
+        this.peers = peers;
+        this.health = health;
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder reply) {
+        member.addTo(reply);
+        reply.setTransport(config.transport())
+                .setStorage(config.storage())
+                .setConfiguredEngine(config.engine());
+    }
+
+    @Override
+    public StatusReply progress() {
+        return member.progress();
+    }
+
+    @Override
+    public ClusterHealthReply clusterHealth(Function<Member, String> clientAddress) {
+        return member.clusterHealth(
+                clientAddress,
+                node ->
+                        node.equals(config.self())
+                                ? health.needsPerson()
+                                : peers.needsPerson(node));
+    }
+
+    @Override
+    public Optional<String> missingVoters() {
+        return member.missingVoters();
+    }
+}
