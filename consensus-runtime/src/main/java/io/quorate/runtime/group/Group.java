@@ -9,6 +9,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.session.ReplicaSessions;
@@ -71,6 +72,19 @@ public final class Group implements AutoCloseable {
         SnapshotConcern snapshots = new SnapshotConcern();
         engine.addListener(snapshots);
         addConcerns(snapshots::concerns);
+        watchProgress();
+    }
+
+    private void watchProgress() {
+        LaggingMembers lagging = new LaggingMembers(engine::status, lanes::nanoTime);
+        engine.addListener(lagging);
+        addConcerns(lagging::concerns);
+        if (engine instanceof SwitchableEngine switchable) {
+            StalledEngineChange change =
+                    new StalledEngineChange(context.self(), switchable::step, lanes::nanoTime);
+            engine.addListener(change);
+            addConcerns(change::concerns);
+        }
     }
 
     /** The group behind a replica. */

@@ -1,28 +1,31 @@
-package io.quorate.server.status;
+package io.quorate.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.kv.v1.StatusReply;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.NodeId;
 import io.quorate.runtime.generation.ChangeStep;
-import io.quorate.server.thread.ManualScheduler;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class StalledEngineChangeTest {
-    private final ManualScheduler scheduler = new ManualScheduler(0);
+    private long nanos;
     private ChangeStep step = ChangeStep.NONE;
-    private final StalledEngineChange change = new StalledEngineChange(() -> step, scheduler);
+    private final StalledEngineChange change =
+            new StalledEngineChange(NodeId.of(1), () -> step, () -> nanos);
 
     private int concernsAfter(int minutes, ChangeStep at) {
         step = at;
-        scheduler.advance(minutes * 60_000L);
-        StatusReply.Builder status = StatusReply.newBuilder();
-        change.addTo(status);
-        return status.getConcernsCount();
+        change.onEvent(
+                new EngineEvent(
+                        EngineEvent.Kind.PROTOCOL, NodeId.of(1), 0, 1, 1, Optional.empty(), ""));
+        nanos += TimeUnit.MINUTES.toNanos(minutes);
+        return change.concerns().size();
     }
 
     @Test
     void onlyAChangeThatStaysAtOneStepIsAConcern() {
-        change.start();
         assertThat(concernsAfter(60, ChangeStep.NONE)).isZero();
         assertThat(concernsAfter(9, ChangeStep.SEALED)).isZero();
         assertThat(concernsAfter(9, ChangeStep.FETCHING)).isZero();

@@ -1,17 +1,16 @@
-package io.quorate.server.status;
+package io.quorate.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Concern;
+import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.kv.health.Concern;
-import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.thread.ManualScheduler;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** A leader that decides 100,000 positions a second, with the voter 2 and the learner 3. */
@@ -20,20 +19,17 @@ class LaggingMembersTest {
     private static final NodeId TWO = NodeId.of(2);
     private static final NodeId THREE = NodeId.of(3);
 
-    private final ManualScheduler scheduler = new ManualScheduler(1_000_000);
-    private final LaggingMembers lagging = new LaggingMembers(this::status, scheduler);
+    private long now = 1_000;
+    private final LaggingMembers lagging =
+            new LaggingMembers(this::status, () -> TimeUnit.SECONDS.toNanos(now));
+    private long idleSeconds;
     private long applyLagSeconds;
     private long voterLagSeconds;
     private long learnerLagSeconds;
     private long voterSilenceMillis;
 
-    @BeforeEach
-    void start() {
-        lagging.start();
-    }
-
     private long decidedBefore(long seconds) {
-        return (scheduler.wallMillis() - 1_000 * seconds) * 100;
+        return (now - idleSeconds - seconds) * 100_000;
     }
 
     private EngineStatus status() {
@@ -61,10 +57,18 @@ class LaggingMembersTest {
     }
 
     private List<String> problemsAfter(long seconds) {
-        scheduler.advance(1_000 * seconds);
-        StatusReply.Builder status = StatusReply.newBuilder();
-        lagging.addTo(status);
-        return Concern.allOf(status.build()).stream().map(Concern::problem).toList();
+        for (long end = now + seconds; now < end; now++) {
+            lagging.onEvent(
+                    new EngineEvent(
+                            EngineEvent.Kind.DECIDED,
+                            ONE,
+                            0,
+                            1,
+                            decidedBefore(0),
+                            Optional.of(ONE),
+                            ""));
+        }
+        return lagging.concerns().stream().map(Concern::problem).toList();
     }
 
     @Test
@@ -92,8 +96,28 @@ class LaggingMembersTest {
         voterSilenceMillis = 600_000;
         assertThat(problemsAfter(600)).isEmpty();
         voterSilenceMillis = 0;
-        assertThat(problemsAfter(30)).isEmpty();
+        assertThat(problemsAfter(29)).isEmpty();
         assertThat(problemsAfter(1)).hasSize(1);
+    }
+
+    @Test
+    void voterThatStaysBehindAnIdleGroupIsReportedAtTheFirstQuestion() {
+        voterLagSeconds = 1;
+        assertThat(problemsAfter(1)).isEmpty();
+        now += 3_600;
+        idleSeconds = 3_600;
+        assertThat(problemsAfter(0))
+                .containsExactly("node 2 stays more than 30 s behind the leader");
+        voterLagSeconds = 0;
+        assertThat(problemsAfter(0)).isEmpty();
+    }
+
+    @Test
+    void learnerThatNeverAdvancesStaysReported() {
+        for (int second = 0; second < 2_000; second++) {
+            learnerLagSeconds++;
+            assertThat(problemsAfter(1)).hasSize(second < 600 ? 0 : 1);
+        }
     }
 
     @Test
