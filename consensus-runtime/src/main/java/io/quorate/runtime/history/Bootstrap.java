@@ -111,6 +111,23 @@ final class Bootstrap {
         return join(founded);
     }
 
+    /** Whether a peer that may be up has not answered, and has had less than its time to do so. */
+    boolean awaitsAnswers(Survey survey, long waitedNanos) {
+        List<NodeId> answered =
+                survey.hellos().stream().filter(this::isAnswer).map(Hello::from).toList();
+        return survey.links().stream()
+                .filter(
+                        link ->
+                                link.connected()
+                                        || link.problem().isEmpty()
+                                        || survey.hasHeard(link.peer()))
+                .filter(
+                        link ->
+                                !answered.contains(link.peer())
+                                        && !survey.older().containsKey(link.peer()))
+                .anyMatch(link -> waitedNanos < patienceNanos(link));
+    }
+
     // ---- joining ----
 
     private Optional<Problem> join(List<Hello> founded) {

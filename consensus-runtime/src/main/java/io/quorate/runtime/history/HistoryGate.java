@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -86,6 +88,9 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     private volatile Supplier<Membership> membership;
     private volatile Consumer<ConsensusError> onFailure = error -> LOG.error("{}", error.message());
     private volatile boolean isRunning;
+    private volatile long startNanos;
+    private final CompletableFuture<Optional<ConsensusError>> firstAnswers =
+            new CompletableFuture<>();
 
     /** Incremented by each poll, so that the timers of earlier ones do nothing. */
     private long polls;
@@ -172,11 +177,20 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         return store.history().filter(history -> !history.hasId(id)).isPresent();
     }
 
+    /**
+     * Completes when the node has a history, or has heard what the peers that are up say. The
+     * result is the error for which the node must stop, if they know that it has lost its data.
+     */
+    public CompletionStage<Optional<ConsensusError>> firstAnswers() {
+        return firstAnswers;
+    }
+
     // ---- receiving ----
 
     @Override
     public void listen(int group, EnvelopeListener listener) {
-        transport.listen(group, new Filter(listener));
+        // A node that asks to join again has no history.
+        transport.listen(group, group == ReservedGroups.REJOIN ? listener : new Filter(listener));
     }
 
     private final class Filter implements EnvelopeListener {
@@ -256,6 +270,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         } catch (ConsensusException e) {
             isRunning = false;
             onFailure.accept(e.error());
+            firstAnswers.complete(Optional.of(e.error()));
             return;
         }
         long poll = ++polls;
@@ -283,6 +298,9 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         handshake.judge(current, peers, now);
         connections.update(current, handshake.guests(now));
         problems.update(handshake.problems(current, peers, now), now);
+        if (!firstAnswers.isDone() && !handshake.awaitsAnswers(peers, now - startNanos, now)) {
+            firstAnswers.complete(Optional.empty());
+        }
         return handshake.send(current, peers, now);
     }
 
@@ -296,6 +314,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         }
         transport.listen(ReservedGroups.HISTORY, EnvelopeListener.prompt(this::onHello));
         transport.start();
+        startNanos = lanes.nanoTime();
         isRunning = true;
         wake();
     }

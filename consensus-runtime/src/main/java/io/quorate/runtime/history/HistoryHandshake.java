@@ -118,6 +118,12 @@ final class HistoryHandshake {
         return current.version() > 0 && current.contains(node);
     }
 
+    /** Whether this node has no history, and a peer that may know of one has yet to answer. */
+    boolean awaitsAnswers(List<NodeId> peers, long waitedNanos, long now) {
+        return store.history().isEmpty()
+                && bootstrap.awaitsAnswers(survey(peers, now), waitedNanos);
+    }
+
     private Bootstrap.Survey survey(List<NodeId> peers, long now) {
         List<Hello> hellos = new ArrayList<>();
         Map<NodeId, Optional<UUID>> older = new TreeMap<>();

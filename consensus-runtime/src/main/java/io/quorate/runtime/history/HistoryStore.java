@@ -166,6 +166,21 @@ public final class HistoryStore {
                 && beginning == 0;
     }
 
+    /**
+     * The ID of the history that knows this node by another storage, if the node has learned so.
+     */
+    public Optional<String> lostIn() {
+        return record.lostIn();
+    }
+
+    /**
+     * The ID of the history whose state was being written into this storage, if that was
+     * interrupted.
+     */
+    public Optional<String> interruptedJoin() {
+        return record.awaited().filter(id -> !isReplacement);
+    }
+
     NodeStorage self() {
         return self;
     }

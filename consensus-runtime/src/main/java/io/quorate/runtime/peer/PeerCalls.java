@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -249,7 +250,10 @@ public final class PeerCalls implements AutoCloseable {
 
     /** The error behind the failure of a stage. */
     public static ConsensusError errorOf(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause =
+                failure instanceof CompletionException || failure instanceof ExecutionException
+                        ? failure.getCause()
+                        : failure;
         if (cause instanceof ConsensusException known) {
             return known.error();
         }

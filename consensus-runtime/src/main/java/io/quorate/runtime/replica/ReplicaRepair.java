@@ -118,7 +118,11 @@ final class ReplicaRepair implements ReplicaRuntime.LogRepair {
 
         @Override
         public void stop(ConsensusError why) {
-            LOG.error("node {} stops, and a restart repairs what it can: {}", self, why.message());
+            String remedy =
+                    why instanceof ConsensusError.Corrupt
+                            ? ", and a restart repairs what it can"
+                            : "";
+            LOG.error("node {} stops{}: {}", self, remedy, why.message());
             sessions.fail(why);
             engine.close();
         }

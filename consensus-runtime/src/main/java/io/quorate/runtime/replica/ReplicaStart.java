@@ -1,8 +1,11 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.api.Concern;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineFactory;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReplicaRuntime.LogRepair;
 import io.quorate.api.ReplicaRuntime.ReplicaPlan;
@@ -11,20 +14,30 @@ import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.StoredEngines;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.rejoin.JoinPointSource;
+import io.quorate.runtime.rejoin.Rejoin;
 import io.quorate.runtime.repair.RepairedStart;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Starts a {@link Group} that has a storage and a transport to itself, on real files and threads.
  */
 final class ReplicaStart {
+
+    /** The gate has shorter limits of its own; this one holds if its thread does not run. */
+    private static final long ANSWERS_SECONDS_MAX = 15;
 
     private final ReplicaPlan plan;
     private final StorageContext context;
@@ -45,9 +58,37 @@ final class ReplicaStart {
                 : EngineProvider::create;
     }
 
+    /**
+     * Starts the replica. One without data first hears its peers: if they know that it has lost its
+     * data, it tries to {@link Rejoin}. If that is not allowed, it starts, and stops with {@link
+     * ConsensusError.Amnesia}.
+     */
     ReplicaRuntime.Group start() {
+        if (factory instanceof SwitchableEngineFactory switchable
+                && plan.storage().survivesProcess()) {
+            try {
+                return startRepaired(true);
+            } catch (DataLost lost) {
+                Rejoin.attempt(plan, switchable.engines(), lost.history);
+            }
+        }
+        return startRepaired(false);
+    }
+
+    /** Ends a start that has found the replica without the data that it once had. */
+    private static final class DataLost extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final String history;
+
+        DataLost(String history) {
+            this.history = history;
+        }
+    }
+
+    private SingleGroup startRepaired(boolean mayRejoin) {
         return RepairedStart.run(
-                () -> OpenParts.open(this::open),
+                () -> OpenParts.open(parts -> open(parts, mayRejoin)),
                 repair.map(
                         found ->
                                 damage ->
@@ -58,10 +99,15 @@ final class ReplicaStart {
                                                 plan.transports())));
     }
 
-    private SingleGroup open(OpenParts parts) {
+    private SingleGroup open(OpenParts parts, boolean mayRejoin) {
         StorageProvider storages = repair.map(LogRepair::storage).orElse(plan.storage());
         Storage storage = parts.add(factory.openStorage(storages, context));
-        HistoryGate gate = parts.add(gate(storage));
+        Set<Integer> logs = StoredEngines.read(context.engine(), storage::note, 0).byLog().keySet();
+        HistoryStore store = HistoryStore.ofGroup(context.node(), storage, logs, false);
+        if (mayRejoin && store.interruptedJoin().isPresent()) {
+            throw new DataLost(store.interruptedJoin().get());
+        }
+        HistoryGate gate = parts.add(gate(store));
         Group group =
                 parts.add(
                         builder(plan.context(storage, gate, gate.initialMembers()))
@@ -70,23 +116,71 @@ final class ReplicaStart {
                                 .build());
         plan.listeners().forEach(group.engine()::addListener);
         group.addConcerns(() -> gate.status().concerns());
+        group.addConcerns(() -> dataLoss(group));
         group.start();
-        gate.guard(() -> group.engine().status().membership(), group::stopFor);
-        gate.start();
+        serveJoinPoints(group, gate, parts);
+        if (mayRejoin && store.isEmpty() && storage.snapshots(0).current().isEmpty()) {
+            connectWithoutData(group, gate, store);
+        } else {
+            gate.guard(() -> group.engine().status().membership(), group::stopFor);
+            gate.start();
+        }
         SingleGroup started = new SingleGroup(group, parts);
         repair.ifPresent(found -> parts.add(found.scrub(group.engine(), gate, started.sessions())));
         return started;
     }
 
-    private HistoryGate gate(Storage storage) {
-        Set<Integer> logs = StoredEngines.read(context.engine(), storage::note, 0).byLog().keySet();
+    private static List<Concern> dataLoss(Group group) {
+        EngineStatus status = group.engine().status();
+        return status.failure().filter(ConsensusError.Amnesia.class::isInstance).stream()
+                .map(
+                        lost ->
+                                new Concern(
+                                        "other-history",
+                                        "node " + status.node() + " has lost what it had stored",
+                                        "stop it, replace it, and then start it with an empty folder",
+                                        "quorate cluster replace " + status.node()))
+                .toList();
+    }
+
+    /** Starts the gate, and waits for the peers' first answers. */
+    private static void connectWithoutData(Group group, HistoryGate gate, HistoryStore store) {
+        CompletableFuture<ConsensusError> failure = new CompletableFuture<>();
+        gate.guard(() -> group.engine().status().membership(), failure::complete);
+        gate.start();
+        Optional<ConsensusError> verdict =
+                gate.firstAnswers()
+                        .toCompletableFuture()
+                        .completeOnTimeout(Optional.empty(), ANSWERS_SECONDS_MAX, TimeUnit.SECONDS)
+                        .join();
+        if (verdict.orElse(null) instanceof ConsensusError.Amnesia) {
+            throw new DataLost(store.lostIn().orElseThrow());
+        }
+        failure.thenAccept(group::stopFor);
+    }
+
+    private void serveJoinPoints(Group group, HistoryGate gate, OpenParts parts) {
+        if (factory instanceof SwitchableEngineFactory switchable) {
+            Lanes lanes = Lanes.withThreads("rejoin-" + context.node());
+            parts.add(
+                            new JoinPointSource(
+                                    group.context(),
+                                    (SwitchableEngine) group.engine(),
+                                    switchable.engines(),
+                                    gate,
+                                    lanes))
+                    .start();
+        }
+    }
+
+    private HistoryGate gate(HistoryStore store) {
         return HistoryGate.withThread(
                 new HistoryGate.Setup(
                         context.cluster(),
                         plan.members().members(),
                         GroupSettings.of(plan.engine(), plan.engineSettings()),
                         plan.founding()),
-                HistoryStore.ofGroup(context.node(), storage, logs, false),
+                store,
                 boot -> plan.transports().apply(boot, context.engine()));
     }
 

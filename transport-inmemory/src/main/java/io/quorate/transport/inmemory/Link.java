@@ -49,7 +49,7 @@ final class Link {
     /** The peer's transport, or null if it is not listening or the handshakes do not match. */
     synchronized @Nullable InMemoryTransport connect(InMemoryTransport self) {
         InMemoryTransport target = InMemoryNetwork.at(address);
-        if (target != greeted) {
+        if (target != greeted || (!connected && problem == null)) {
             greeted = target;
             if (connected) {
                 lostNanos = System.nanoTime();

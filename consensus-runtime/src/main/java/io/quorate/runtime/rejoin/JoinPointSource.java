@@ -1,0 +1,162 @@
+package io.quorate.runtime.rejoin;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.JoinPoint;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.rejoin.RejoinMessages.Chunk;
+import io.quorate.runtime.rejoin.RejoinMessages.Standing;
+import io.quorate.runtime.support.Fields;
+import io.quorate.runtime.transfer.SnapshotSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers the {@link Rejoin} of a peer. That peer has no history, so its messages pass the gate
+ * unchecked: only a learner gets a state, and only if it has lost its data in this history.
+ */
+public final class JoinPointSource implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JoinPointSource.class);
+
+    private static final int CHUNK_BYTES_MAX = 1 << 20;
+    private static final long IDLE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final SwitchableEngine engine;
+    private final Engines engines;
+    private final HistoryGate gate;
+    private final Lanes lanes;
+    private final PeerCalls calls;
+    private final SnapshotSource snapshots;
+
+    /** The latest join point of each learner. */
+    private final Map<NodeId, JoinPoint> given = new ConcurrentHashMap<>();
+
+    /**
+     * @param lanes its loop lane reads the disk; closed by {@link #close}
+     */
+    public JoinPointSource(
+            EngineContext context,
+            SwitchableEngine engine,
+            Engines engines,
+            HistoryGate gate,
+            Lanes lanes) {
+        this.engine = engine;
+        this.engines = engines;
+        this.gate = gate;
+        this.lanes = lanes;
+        this.calls =
+                new PeerCalls(
+                        new PeerCalls.Route(
+                                context.cluster(), context.self(), gate, ReservedGroups.REJOIN),
+                        lanes,
+                        context.seed());
+        this.snapshots = new SnapshotSource(Math.min(CHUNK_BYTES_MAX, gate.payloadBytesMax() / 2));
+    }
+
+    public void start() {
+        calls.serve(
+                RejoinMessages.STANDING,
+                (from, history) ->
+                        CompletableFuture.completedStage(standing(from, history).encode()));
+        calls.serve(RejoinMessages.JOIN_POINT, this::joinPoint);
+        calls.serve(
+                RejoinMessages.OFFER,
+                (from, chunk) ->
+                        CompletableFuture.completedStage(offer(from, Chunk.decode(chunk))));
+        calls.serve(
+                RejoinMessages.CHUNK,
+                (from, chunk) -> CompletableFuture.completedStage(read(from, Chunk.decode(chunk))));
+        calls.start();
+    }
+
+    private Standing standing(NodeId node, Bytes history) {
+        if (gate.status().id().isEmpty() || gate.isOther(history.toUtf8())) {
+            throw invalid("it does not belong to the history " + history.toUtf8());
+        }
+        EngineStatus status = engine.status();
+        return new Standing(
+                status.membership().learners().contains(node),
+                status.leader().flatMap(status.membership()::member));
+    }
+
+    private CompletionStage<Bytes> joinPoint(NodeId node, Bytes history) {
+        if (!standing(node, history).isLearner()) {
+            throw invalid("node " + node + " is not a learner");
+        }
+        return JoinPoint.take(engine, engines, node)
+                .thenApply(
+                        point -> {
+                            LOG.info(
+                                    "node {} gets the snapshot at position {} to join again",
+                                    node,
+                                    point.snapshot().position());
+                            given.put(node, point);
+                            return point.encode();
+                        });
+    }
+
+    /** The join point that a request is for. */
+    private JoinPoint givenTo(NodeId node, Chunk request) {
+        return Optional.ofNullable(given.get(node))
+                .filter(point -> point.snapshot().position() == request.position())
+                .orElseThrow(() -> invalid("it has given node " + node + " no such snapshot"));
+    }
+
+    /** Offers nothing while a checkpoint is being exported. */
+    private Bytes offer(NodeId node, Chunk request) {
+        SnapshotStore store = engine.snapshots(givenTo(node, request).generation());
+        if (store.isDamaged()
+                || store.current()
+                        .filter(info -> info.position() == request.position())
+                        .isEmpty()) {
+            throw invalid("it no longer has that snapshot");
+        }
+        return Fields.write(
+                out -> Fields.snapshot(out, SnapshotSource.offer(store, request.position())));
+    }
+
+    private Bytes read(NodeId node, Chunk request) {
+        Generation generation = givenTo(node, request).generation();
+        if (snapshots.isIdle()) {
+            lanes.loopAfter(IDLE_CHECK_NANOS, this::closeIdle);
+        }
+        return snapshots.read(
+                node, generation.number(), engine.snapshots(generation), request, lanes.nanoTime());
+    }
+
+    private void closeIdle() {
+        snapshots.closeIdle(lanes.nanoTime());
+        if (!snapshots.isIdle()) {
+            lanes.loopAfter(IDLE_CHECK_NANOS, this::closeIdle);
+        }
+    }
+
+    private static ConsensusException invalid(String problem) {
+        return new ConsensusError.Invalid(problem).asException();
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+        lanes.close();
+        snapshots.close();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * How a replica that has lost its folder joins again under its own ID: it fetches a {@link
+ * io.quorate.runtime.generation.JoinPoint} over the peer transport. Internal.
+ */
+@NullMarked
+package io.quorate.runtime.rejoin;
+
+import org.jspecify.annotations.NullMarked;

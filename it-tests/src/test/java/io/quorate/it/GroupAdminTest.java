@@ -1,0 +1,161 @@
+package io.quorate.it;
+
+import static io.quorate.it.EtcdCluster.await;
+import static io.quorate.it.NodeCluster.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.GroupAdmin;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.cli.local.Folders;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The operations of {@link GroupAdmin} work at any replica, and lose no command. */
+@Timeout(180)
+class GroupAdminTest {
+
+    private static final NodeId THREE = NodeId.of(3);
+
+    @TempDir private Path folder;
+
+    private ReplicaGroup group(String engine, String transport) throws IOException {
+        return new ReplicaGroup(folder, engine, transport, same -> same);
+    }
+
+    private static GroupAdmin atFollower(ReplicaGroup group) throws InterruptedException {
+        return group.replica(group.leader() == 1 ? 2 : 1).admin();
+    }
+
+    private static void assertRefused(CompletionStage<?> operation, String reason) {
+        assertThatThrownBy(() -> join(operation))
+                .cause()
+                .isInstanceOf(ConsensusException.class)
+                .hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, grpc", "paxos, thrift"})
+    void aGroupGrowsFromOneToThreeAndShrinksAgain(String engine, String transport)
+            throws Exception {
+        try (ReplicaGroup group = group(engine, transport)) {
+            group.startListing(1, group.members().subList(0, 1));
+            join(group.at(1).submit("a"));
+            group.start(2);
+            join(group.replica(1).admin().add(group.members().get(1)));
+            CompletionStage<Membership> added = atFollower(group).add(group.members().get(2));
+            await(() -> group.replica(1).engine().status().membership().learners().contains(THREE));
+            join(group.at(2).submit("b"));
+            group.start(3);
+
+            assertThat(join(added).members()).isEqualTo(group.members());
+            assertThat(join(group.replica(3).admin().add(group.members().get(2))))
+                    .isEqualTo(join(added));
+
+            for (int id = 1; id <= 2; id++) {
+                join(group.replica(3).admin().remove(NodeId.of(id)));
+                group.stop(id);
+            }
+            join(group.at(3).submit("c"));
+            assertThat(group.commandsAt(3)).containsExactly("a", "b", "c");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, paxos, thrift", "paxos, raft, grpc"})
+    void aWipedReplicaIsReplacedAlsoAfterAChangeOfEngine(
+            String first, String next, String transport) throws Exception {
+        try (ReplicaGroup group = group(first, transport)) {
+            group.start(1, 2, 3);
+            join(group.at(3).submit("key", "a"));
+            join(atFollower(group).changeEngine(next, Map.of()));
+            join(group.at(3).submit("b"));
+            assertThat(group.replica(3).engine().name()).isEqualTo(next);
+            assertRefused(atFollower(group).replace(THREE), "stop it first");
+
+            group.stop(3);
+            Folders.remove(group.folder(3));
+            CompletionStage<Membership> replaced = group.replica(1).admin().replace(THREE);
+            await(() -> join(group.replica(1).admin().members()).learners().contains(THREE));
+            group.start(3);
+
+            assertThat(join(replaced).members()).isEqualTo(group.members());
+            group.stop(1);
+            assertThat(join(group.at(3).submit("key", "a"))).isEqualTo("1");
+            join(group.at(3).submit("c"));
+            assertThat(group.commandsAt(3)).containsExactly("a", "b", "c");
+        }
+    }
+
+    @Test
+    void aWipedVoterGetsNoStateUntilItIsReplaced() throws Exception {
+        try (ReplicaGroup group = group("raft", "inmemory")) {
+            group.start(1, 2, 3);
+            join(group.at(3).submit("a"));
+            group.stop(3);
+            Folders.remove(group.folder(3));
+
+            group.start(3);
+            await(() -> group.replica(3).failure().isPresent());
+            assertThat(group.replica(3).failure()).containsInstanceOf(ConsensusError.Amnesia.class);
+            assertThat(group.journal(3).commands).isEmpty();
+            await(
+                    () ->
+                            group.replica(1).concerns().stream()
+                                    .anyMatch(
+                                            concern ->
+                                                    concern.message().contains("cluster replace")));
+
+            CompletionStage<Membership> replaced = group.replica(2).admin().replace(THREE);
+            await(() -> join(group.replica(1).admin().members()).learners().contains(THREE));
+            group.stop(3);
+            group.start(3);
+            join(replaced);
+            assertThat(group.commandsAt(3)).containsExactly("a");
+        }
+    }
+
+    @Test
+    void mistakesAreRefusedAndChangeNothing() throws Exception {
+        try (ReplicaGroup group = group("raft", "thrift")) {
+            group.start(1, 2);
+            GroupAdmin admin = atFollower(group);
+
+            assertRefused(admin.promote(NodeId.of(9)), "node 9 is not a member");
+            assertRefused(
+                    admin.add(Member.voter(NodeId.of(4), "no port")), "the address of node 4");
+            assertRefused(admin.add(Member.voter(THREE, "127.0.0.1:1")), "a member already");
+            assertRefused(admin.changeEngine("zab", Map.of()), "zab");
+            assertThat(join(admin.members())).isEqualTo(Membership.initial(group.members()));
+        }
+    }
+
+    @Test
+    void aSleepingGroupOfANodeIsAdministeredAtAnyReplica() throws Exception {
+        try (NodeCluster cluster = new NodeCluster(folder, 3, "inmemory", same -> same)) {
+            cluster.add(7, "raft", 1, 2, 3);
+            join(cluster.submit(1, 7, "a"));
+            cluster.awaitSleep();
+            int follower = cluster.replica(1, 7).engine().status().leading() ? 2 : 1;
+            GroupAdmin admin = cluster.replica(follower, 7).admin();
+
+            join(admin.transferLeadership(NodeId.of(follower)));
+            join(admin.changeEngine("paxos", Map.of()));
+            assertThat(join(admin.demote(THREE)).learners()).containsExactly(THREE);
+            cluster.awaitSleep();
+            assertThat(join(admin.promote(THREE)).learners()).isEmpty();
+            assertThat(cluster.replica(3, 7).engine().name()).isEqualTo("paxos");
+        }
+    }
+}
