@@ -31,6 +31,15 @@ public final class EngineChangeWorlds {
         return Optional.empty();
     }
 
+    /**
+     * The world of a seed on the switchable engine, as a server runs it. The engine is changed in
+     * the worlds of two seeds in eight.
+     */
+    public static Simulation<?> ofServers(long seed) {
+        EngineChanges changes = changes(seed);
+        return of(seed, seed / 2 % 4 == 2 ? changes : changes.withoutRequests());
+    }
+
     /** The world of a seed; each engine is the first one in some of them. */
     static Simulation<?> of(long seed, EngineChanges changes) {
         return first(seed).simulation(seed, REQUEST).changing(changes);

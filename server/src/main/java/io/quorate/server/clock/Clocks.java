@@ -16,7 +16,6 @@ import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.Collection;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -38,7 +37,6 @@ import org.slf4j.LoggerFactory;
  * offset that is in effect for it. {@link DeadlineGate} keeps deadlines from being set with an
  * earlier one.
  */
-@Singleton
 public final class Clocks implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(Clocks.class);
 

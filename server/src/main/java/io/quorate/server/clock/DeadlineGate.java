@@ -8,7 +8,6 @@ import io.quorate.server.kv.WriteGate;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * pace, and has {@link TimeCorrection} record the lag for later leaders. Commands wait for that, in
  * their order. Thread-safe.
  */
-@Singleton
 public final class DeadlineGate implements WriteGate, NodeService {
 
     private static final long PAUSE_MILLIS = 2;

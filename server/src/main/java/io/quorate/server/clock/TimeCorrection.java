@@ -27,7 +27,6 @@ import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -44,7 +43,6 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Invariant: an offset is proposed only if every member can apply it.
  */
-@Singleton
 public final class TimeCorrection implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(TimeCorrection.class);
 

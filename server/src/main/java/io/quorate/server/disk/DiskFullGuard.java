@@ -12,7 +12,6 @@ import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
  * Applies the {@link DiskFullPolicy} once a second while this node leads: it refuses writes, or
  * transfers leadership to a voter with space. Reports this node's disk to its peers.
  */
-@Singleton
 public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
     private static final long PERIOD_MILLIS = 1_000;

@@ -2,12 +2,10 @@ package io.quorate.server.frontend;
 
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.server.config.NodeConfig;
-import io.quorate.server.kv.DatabaseService;
+import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.observe.CallMeters;
-import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.writable.DryRuns;
 import io.quorate.server.writable.WriteRoute;
 import jakarta.inject.Singleton;
@@ -36,29 +34,20 @@ final class CallPaths {
             BiFunction<KvCaller, BooleanSupplier, KvService> forwardingFor,
             KvService dryRuns) {}
 
-    private final NodeConfig config;
+    private final KvGroup group;
     private final NodeCalls nodeCalls;
-    private final DatabaseService dataCalls;
-    private final ReplicatedDatabase database;
-    private final PeerConnections connections;
     private final CallMeters meters;
     private final DryRuns dryRuns;
     private final WriteRoute route;
 
     CallPaths(
-            NodeConfig config,
+            KvGroup group,
             NodeCalls nodeCalls,
-            DatabaseService dataCalls,
-            ReplicatedDatabase database,
-            PeerConnections connections,
             CallMeters meters,
             DryRuns dryRuns,
             WriteRoute route) {
-        this.config = config;
+        this.group = group;
         this.nodeCalls = nodeCalls;
-        this.dataCalls = dataCalls;
-        this.database = database;
-        this.connections = connections;
         this.meters = meters;
         this.dryRuns = dryRuns;
         this.route = route;
@@ -72,14 +61,13 @@ final class CallPaths {
      */
     CallPath create(MemberAddresses callers, MemberAddresses main) {
         MethodTable handlers = nodeCalls.newTable(callers);
-        dataCalls.addTo(handlers);
         ForwardingService forwarding =
-                new ForwardingService(
+                ForwardingService.of(
+                        group,
                         handlers,
-                        connections,
                         leader -> route.isMisleading(main.of(leader)) ? "" : main.of(leader),
-                        callers::of,
-                        config.engineLimits().proposalTimeout().toNanos());
+                        callers::of);
+        ReplicatedDatabase database = group.database();
         return new CallPath(
                 meters.metered(handlers, () -> false),
                 meters.metered(forwarding, database::isFollower),

@@ -12,8 +12,12 @@ import io.quorate.kv.protocol.Reach;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.group.KvGroup;
+import io.quorate.server.group.SharedParts;
+import io.quorate.server.kv.MethodTable;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.PeerConnections.Peer;
+import io.quorate.server.thread.Scheduler;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Forwards a call to the leader, once, if this node refuses it because it does not lead. The caller
  * gets the leader's answer. Streams are never forwarded.
  */
-final class ForwardingService implements KvService {
+public final class ForwardingService implements KvService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ForwardingService.class);
 
@@ -45,6 +49,7 @@ final class ForwardingService implements KvService {
     private final IntFunction<String> clientAddress;
     private final IntFunction<String> callersAddress;
     private final long timeoutNanos;
+    private final Scheduler scheduler;
 
     /** The addresses of leaders that did not take the last forwarded call, each with the reason. */
     private final Map<String, String> silent = new ConcurrentHashMap<>();
@@ -64,7 +69,9 @@ final class ForwardingService implements KvService {
             PeerConnections connections,
             IntFunction<String> clientAddress,
             IntFunction<String> callersAddress,
-            long timeoutNanos) {
+            long timeoutNanos,
+            Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.own = own;
         this.connections = connections;
         this.clientAddress = clientAddress;
@@ -73,18 +80,43 @@ final class ForwardingService implements KvService {
     }
 
     /**
+     * Adds the handlers of a group to a table, and returns the service that forwards what they
+     * refuse.
+     *
+     * @param clientAddress returns the address at which a member serves that group over gRPC; empty
+     *     if it is unknown
+     * @param callersAddress returns that address for the protocol of this service's callers
+     */
+    public static ForwardingService of(
+            KvGroup group,
+            MethodTable handlers,
+            IntFunction<String> clientAddress,
+            IntFunction<String> callersAddress) {
+        SharedParts node = group.node();
+        group.addTo(handlers);
+        return new ForwardingService(
+                handlers,
+                node.connections(),
+                clientAddress,
+                callersAddress,
+                node.config().engineLimits().proposalTimeout().toNanos(),
+                node.scheduler());
+    }
+
+    /**
      * Returns a view of this service for {@code caller}, which forwards no call after that caller
      * has given up, or its timeout has expired.
      */
-    KvService to(KvCaller caller, BooleanSupplier hasGivenUp) {
+    public KvService to(KvCaller caller, BooleanSupplier hasGivenUp) {
         Duration longest = Duration.ofNanos(timeoutNanos);
         long patience =
                 caller.patience()
                         .filter(timeout -> timeout.compareTo(longest) < 0)
                         .orElse(longest)
                         .toNanos();
-        long deadline = System.nanoTime() + patience;
-        LongSupplier nanosLeft = () -> hasGivenUp.getAsBoolean() ? 0 : deadline - System.nanoTime();
+        long deadline = scheduler.nanoTime() + patience;
+        LongSupplier nanosLeft =
+                () -> hasGivenUp.getAsBoolean() ? 0 : deadline - scheduler.nanoTime();
         return new KvService() {
             @Override
             public <Q extends Message, A extends Message> CompletionStage<A> call(

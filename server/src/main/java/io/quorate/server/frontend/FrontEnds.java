@@ -9,14 +9,13 @@ import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.access.Gate;
 import io.quorate.server.admin.AdminService;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.FrontEndAddresses;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.credentials.NodeCredentials;
-import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.OpenPorts;
@@ -44,8 +43,7 @@ public final class FrontEnds implements NodeService {
     private final PeerDirectory peers;
     private final OpenPorts ports;
     private final HealthReports health;
-    private final VersionedStore store;
-    private final ReplicatedDatabase database;
+    private final KvGroup group;
 
     FrontEnds(
             NodeConfig config,
@@ -58,10 +56,8 @@ public final class FrontEnds implements NodeService {
             PeerDirectory peers,
             OpenPorts ports,
             HealthReports health,
-            VersionedStore store,
-            ReplicatedDatabase database) {
-        this.database = database;
-        this.store = store;
+            KvGroup group) {
+        this.group = group;
         this.config = config;
         this.engine = engine;
         this.gate = gate;
@@ -120,14 +116,7 @@ public final class FrontEnds implements NodeService {
             String protocol, String address, CallPaths.CallPath path, Optional<KvService> admin) {
         KvNode node =
                 new ServedNode(
-                        protocol,
-                        path.forwarding(),
-                        gate,
-                        health,
-                        config,
-                        database,
-                        store.programs(),
-                        new LongAdder());
+                        protocol, path.forwarding(), gate, health, config, group, new LongAdder());
         KvAdmission admission = new Admission(gate, path, admin, config.forwards(), node.calls());
         KvFrontEnd frontEnd =
                 KvFrontEndProvider.all()

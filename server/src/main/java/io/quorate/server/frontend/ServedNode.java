@@ -14,14 +14,12 @@ import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
-import io.quorate.kv.state.ProgramState;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.access.Gate;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.kv.Failures;
-import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.group.KvGroup;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,16 +32,9 @@ record ServedNode(
         Gate gate,
         HealthReports health,
         NodeConfig config,
-        ReplicatedDatabase database,
-        ProgramState programs,
+        KvGroup group,
         LongAdder calls)
         implements KvNode {
-
-    /**
-     * Converts the exceptions of local queries to errors for clients. These errors never name a
-     * leader, so the lookup of the leader's address is a stub.
-     */
-    private static final Failures FAILURES = new Failures(member -> "");
 
     @Override
     public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
@@ -75,7 +66,7 @@ record ServedNode(
 
     @Override
     public Runnable listen(String program, ProgramListener listener) {
-        return programs.listen(program, listener);
+        return group.listen(program, listener);
     }
 
     @Override
@@ -85,9 +76,7 @@ record ServedNode(
 
     @Override
     public CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
-        return database.queryLocally(call, pool == QueryPool.WATCHES)
-                .exceptionallyCompose(
-                        failure -> CompletableFuture.failedStage(FAILURES.of(failure)));
+        return group.queryLocally(call, pool);
     }
 
     @Override

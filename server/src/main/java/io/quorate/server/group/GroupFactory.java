@@ -9,7 +9,6 @@ import io.quorate.api.Providers;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
-import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
@@ -19,29 +18,17 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.HistoryGate;
-import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.digest.RebuiltStateMachine;
-import io.quorate.server.kv.DatabaseService;
-import io.quorate.server.kv.FaultyDatabase;
-import io.quorate.server.kv.ReplicatedDatabase;
-import io.quorate.server.kv.Watches;
-import io.quorate.server.kv.WriteGate;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Standalone;
 import io.quorate.server.peer.Features;
-import io.quorate.server.peer.PeerDirectory;
-import io.quorate.server.program.ProgramCommands;
 import io.quorate.server.repair.NodeRepair;
-import io.quorate.server.thread.Readers;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates those components of the key-value group that need a factory method: the config chooses
@@ -49,7 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 @Factory
 final class GroupFactory {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupFactory.class);
 
     @Singleton
     @Bean(preDestroy = "close")
@@ -123,42 +109,5 @@ final class GroupFactory {
     @Bean(preDestroy = "close")
     ConsensusEngine standaloneEngine(NodeId self, VersionedStore store) {
         return new StandaloneEngine(self, new KvStateMachine(store));
-    }
-
-    @Singleton
-    @Bean(typed = ReplicatedDatabase.class)
-    ReplicatedDatabase database(
-            NodeConfig config,
-            ConsensusEngine engine,
-            VersionedStore store,
-            Readers readers,
-            Clocks clocks,
-            PeerDirectory peers) {
-        return new ReplicatedDatabase(
-                engine,
-                store,
-                config.kvLimits(),
-                readers.forQueries(),
-                readers.forWatches(),
-                clocks::commandMillis,
-                clocks::readMillis,
-                bytes -> peers.unableToReceive(bytes, engine.status().membership()));
-    }
-
-    /** The database as clients see it, with injected faults if the config allows them. */
-    @Singleton
-    KvDatabase clientDatabase(NodeConfig config, ReplicatedDatabase database) {
-        if (!config.faultInjection()) {
-            return database;
-        }
-        LOG.warn("node {} simulates faults for every client that requests them", config.self());
-        return new FaultyDatabase(
-                database, System::nanoTime, () -> ThreadLocalRandom.current().nextDouble());
-    }
-
-    @Singleton
-    DatabaseService databaseService(
-            KvDatabase database, Watches watches, ProgramCommands programs, WriteGate gate) {
-        return new DatabaseService(database, watches, programs::of, gate);
     }
 }

@@ -10,12 +10,13 @@ import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.state.OverdueException;
 import io.quorate.kv.state.ProgramState;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.thread.Scheduler;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -43,7 +44,11 @@ final class ExpiryReads {
     private final ProgramState state;
     private final KvLimits limits;
     private final LongSupplier clockMillis;
-    private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+    private final Scheduler scheduler;
+    private final AtomicLong lastWaiter = new AtomicLong();
+
+    /** By their numbers, so that reads go on in the order in which they began to wait. */
+    private final Map<Long, Waiter> waiters = new ConcurrentSkipListMap<>();
 
     /**
      * The exception of the last read whose wait for a time tick timed out; it holds the deadlines
@@ -51,12 +56,14 @@ final class ExpiryReads {
      */
     private volatile @Nullable OverdueException stalled;
 
-    ExpiryReads(VersionedStore store, KvLimits limits, LongSupplier clockMillis) {
+    ExpiryReads(
+            VersionedStore store, KvLimits limits, LongSupplier clockMillis, Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.store = store;
         this.state = store.programs();
         this.limits = limits;
         this.clockMillis = clockMillis;
-        store.addListener(() -> waiters.forEach(this::check));
+        store.addListener(() -> waiters.values().forEach(this::check));
     }
 
     /** Runs a query of the store, once the store is as fresh as a mode requires. */
@@ -157,15 +164,23 @@ final class ExpiryReads {
             return CompletableFuture.completedFuture(false);
         }
         Waiter waiter = new Waiter(overdue, new CompletableFuture<>());
-        waiters.add(waiter);
+        long number = lastWaiter.incrementAndGet();
+        waiters.put(number, waiter);
+        scheduler.after(TIMEOUT_MILLIS, () -> timeOut(number));
         check(waiter);
         return waiter.settled()
-                .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete(
                         (settled, never) -> {
-                            waiters.remove(waiter);
+                            waiters.remove(number);
                             stalled = settled ? null : overdue;
                         });
+    }
+
+    private void timeOut(long number) {
+        Waiter waiter = waiters.get(number);
+        if (waiter != null) {
+            waiter.settled().complete(false);
+        }
     }
 
     private void check(Waiter waiter) {

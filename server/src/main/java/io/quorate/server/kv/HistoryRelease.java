@@ -7,8 +7,6 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,7 +18,6 @@ import java.util.stream.Stream;
  * them, the same ones on every replica. If a backlog remains, as when a few large values push many
  * small ones out of the history, the leader proposes no-op commands.
  */
-@Singleton
 public final class HistoryRelease implements NodeService {
     /** A no-op command that every build understands: it ends session 0, which never exists. */
     public static final KvCommand.Action NO_OP = new KvCommand.EndSession(0);
@@ -35,7 +32,6 @@ public final class HistoryRelease implements NodeService {
     private final BooleanSupplier leads;
     private final RecurringTask task;
 
-    @Inject
     public HistoryRelease(
             VersionedStore store,
             ReplicatedDatabase database,

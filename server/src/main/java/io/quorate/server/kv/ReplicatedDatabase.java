@@ -26,6 +26,8 @@ import io.quorate.kv.RangeResult;
 import io.quorate.kv.SessionCall;
 import io.quorate.kv.StateDigest;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.thread.Readers;
+import io.quorate.server.thread.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -58,29 +60,7 @@ public final class ReplicatedDatabase implements KvDatabase {
     /**
      * Creates a database. Owns none of its parts.
      *
-     * @param readers runs queries of the store
-     * @param watchers reads the pages of watches
      * @param clockMillis returns the timestamp for proposed commands, in milliseconds since 1970
-     */
-    public ReplicatedDatabase(
-            ConsensusEngine engine,
-            VersionedStore store,
-            KvLimits limits,
-            Executor readers,
-            Executor watchers,
-            LongSupplier clockMillis) {
-        this(
-                engine,
-                store,
-                limits,
-                readers,
-                watchers,
-                clockMillis,
-                clockMillis,
-                bytes -> Optional.empty());
-    }
-
-    /**
      * @param readMillis returns the time with which reads compare deadlines
      * @param unableToReceive finds a member that cannot receive a payload of the given size
      */
@@ -88,8 +68,8 @@ public final class ReplicatedDatabase implements KvDatabase {
             ConsensusEngine engine,
             VersionedStore store,
             KvLimits limits,
-            Executor readers,
-            Executor watchers,
+            Readers threads,
+            Scheduler scheduler,
             LongSupplier clockMillis,
             LongSupplier readMillis,
             IntFunction<Optional<NodeId>> unableToReceive) {
@@ -97,10 +77,10 @@ public final class ReplicatedDatabase implements KvDatabase {
         this.leadership = new Leadership(engine);
         this.store = store;
         this.check = new CommandCheck(limits, unableToReceive);
-        this.reads = new ExpiryReads(store, limits, readMillis);
-        this.readers = readers;
+        this.reads = new ExpiryReads(store, limits, readMillis, scheduler);
+        this.readers = threads.forQueries();
         this.linearizable = new SharedReads(() -> engine.read(ReadMode.LINEARIZABLE), readers);
-        this.watchers = watchers;
+        this.watchers = threads.forWatches();
         this.clockMillis = clockMillis;
     }
 

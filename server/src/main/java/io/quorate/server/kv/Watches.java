@@ -5,18 +5,13 @@ import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvDatabase;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.thread.DaemonThreads;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
+import io.quorate.server.thread.Scheduler;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * applied, when its client has capacity again, and once a second. Watches need no leader, since
  * applied changes are committed. The apply thread only signals a separate thread, which wakes them.
  */
-@Singleton
 public final class Watches implements NodeService, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
@@ -36,31 +30,38 @@ public final class Watches implements NodeService, AutoCloseable {
     private final Set<Watch> open = ConcurrentHashMap.newKeySet();
     private final int watchesMax;
     private final Watch.Shared shared;
-    private final ScheduledExecutorService waker;
+    private final Executor waker;
 
     /** Whether a wake-up of all watches is already scheduled. */
     private final AtomicBoolean wakeScheduled = new AtomicBoolean();
 
     private volatile boolean closed;
 
-    @Inject
-    Watches(KvDatabase database) {
-        this(database, ProcessLimits.current(), System::nanoTime);
-    }
-
-    Watches(KvDatabase database, ProcessLimits process, LongSupplier nanoTime) {
+    /**
+     * Creates the watches of a database.
+     *
+     * @param waker runs its tasks one at a time
+     */
+    public Watches(
+            KvDatabase database, ProcessLimits process, Executor waker, Scheduler scheduler) {
         this.watchesMax = process.watches();
         int largeBytes = (int) process.scaled(LARGE_PAGES_BYTES_MAX);
         this.shared =
                 new Watch.Shared(
-                        database, new Semaphore(largeBytes), largeBytes, nanoTime, open::remove);
-        this.waker = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("watch-waker"));
+                        database,
+                        new Semaphore(largeBytes),
+                        largeBytes,
+                        scheduler::nanoTime,
+                        open::remove);
+        this.waker = waker;
         database.addChangeListener(this::wakeSoon);
-        waker.scheduleWithFixedDelay(
-                () -> open.forEach(watch -> attempt(watch, watch::heartbeat)),
-                HEARTBEAT_MILLIS,
-                HEARTBEAT_MILLIS,
-                TimeUnit.MILLISECONDS);
+        scheduler.every(HEARTBEAT_MILLIS, this::sendHeartbeats);
+    }
+
+    private void sendHeartbeats() {
+        if (!closed && !open.isEmpty()) {
+            waker.execute(() -> open.forEach(watch -> attempt(watch, watch::heartbeat)));
+        }
     }
 
     private void wakeSoon() {
@@ -121,7 +122,7 @@ public final class Watches implements NodeService, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        waker.shutdownNow();
+
         open.forEach(watch -> watch.end(new ConsensusError.Closed().asException()));
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.Reach;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.thread.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 public final class PeerConnections implements AutoCloseable {
     /** An idle connection, such as one to a removed member, is closed after this time. */
     private static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+    private static final long PROBE_PAUSE_MILLIS = 1_000;
 
     /**
      * A connection to one node's client port.
@@ -53,7 +55,7 @@ public final class PeerConnections implements AutoCloseable {
 
     private final Function<String, KvConnection> connect;
     private final Executor connector;
-    private final LongSupplier nanoTime;
+    private final Scheduler scheduler;
     private final Map<String, Entry> byAddress = new HashMap<>();
 
     /** Connections that take no new calls. They stay open for those in flight. */
@@ -67,10 +69,10 @@ public final class PeerConnections implements AutoCloseable {
      * @param connector runs {@code connect}, which may block
      */
     public PeerConnections(
-            Function<String, KvConnection> connect, Executor connector, LongSupplier nanoTime) {
+            Function<String, KvConnection> connect, Executor connector, Scheduler scheduler) {
         this.connect = connect;
         this.connector = connector;
-        this.nanoTime = nanoTime;
+        this.scheduler = scheduler;
     }
 
     /** Opens a connection outside a pool. The other node answers its calls, and forwards none. */
@@ -106,13 +108,15 @@ public final class PeerConnections implements AutoCloseable {
             entry = new Entry(CompletableFuture.supplyAsync(() -> peer(address), connector));
             byAddress.put(address, entry);
         }
-        entry.usedNanos = nanoTime.getAsLong();
+        entry.usedNanos = scheduler.nanoTime();
         return entry.peer;
     }
 
     private Peer peer(String address) {
         KvConnection connection = connect.apply(address);
-        return new Peer(connection, new Reach(connection));
+        return new Peer(
+                connection,
+                new Reach(connection, probe -> scheduler.after(PROBE_PAUSE_MILLIS, probe)));
     }
 
     /** Makes one call at an address. Never blocks. */
@@ -130,7 +134,7 @@ public final class PeerConnections implements AutoCloseable {
 
     /** Closes the connections that were not used for a long time. May block. */
     public void closeIdle() {
-        long now = nanoTime.getAsLong();
+        long now = scheduler.nanoTime();
         closeIf(entry -> now - entry.usedNanos > IDLE_NANOS_MAX);
     }
 

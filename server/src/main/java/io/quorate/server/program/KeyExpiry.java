@@ -9,7 +9,6 @@ import io.quorate.server.clock.Clocks;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -17,7 +16,6 @@ import java.util.concurrent.CompletionStage;
  * Proposes a time tick, the command that deletes expired keys, whenever a deadline is due. Only the
  * leader proposes it, and only if every member can apply it.
  */
-@Singleton
 public final class KeyExpiry implements NodeService {
     private final ConsensusEngine engine;
     private final ReplicatedDatabase database;

@@ -12,8 +12,6 @@ import io.quorate.kv.state.ProgramUse;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.peer.Features;
 import io.quorate.server.peer.PeerDirectory;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,6 @@ import java.util.stream.Collectors;
  * a program if, according to the replicated state, it was a member during an earlier call of that
  * program. So programs can still be called while a minority is down.
  */
-@Singleton
 public final class MemberPrograms {
     /** The jars whose programs come with a release, and cannot be added to an older one. */
     private static final Pattern RELEASED_JAR =
@@ -41,7 +38,6 @@ public final class MemberPrograms {
     private final Programs own;
     private final Supplier<Map<String, ProgramUse>> used;
 
-    @Inject
     public MemberPrograms(PeerDirectory peers, VersionedStore store) {
         this(peers, store.programs().available(), store.programs()::used);
     }

@@ -1,7 +1,5 @@
 package io.quorate.server.program;
 
-import io.micronaut.core.annotation.Order;
-import io.micronaut.core.order.Ordered;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
@@ -15,15 +13,12 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports programs in use that this node or another member lacks, in the status and the log. */
-@Singleton
-@Order(Ordered.LOWEST_PRECEDENCE)
 public final class MissingPrograms implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(MissingPrograms.class);
     private static final long PERIOD_MILLIS = 5_000;
@@ -37,7 +32,7 @@ public final class MissingPrograms implements NodeService, StatusPart {
     /** The problem that was logged last. Only the scheduler's thread uses it. */
     private Optional<String> logged = Optional.empty();
 
-    MissingPrograms(
+    public MissingPrograms(
             ConsensusEngine engine,
             VersionedStore store,
             MemberPrograms members,

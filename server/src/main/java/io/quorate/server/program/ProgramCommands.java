@@ -15,7 +15,6 @@ import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import java.util.concurrent.CompletionStage;
  * <p>Invariant: a call is proposed only with a version of the program, and in a form of command,
  * that every member can apply.
  */
-@Singleton
 public final class ProgramCommands {
     /**
      * How long a program call waits for members that have not yet reported to this node which

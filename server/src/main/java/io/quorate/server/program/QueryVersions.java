@@ -4,20 +4,18 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.kv.state.ProgramState;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.lifecycle.NodeService;
-import jakarta.inject.Singleton;
 
 /**
  * Lets queries use a new version of a program as soon as all members have it. Program calls that go
  * through the log switch to it on the same condition.
  */
-@Singleton
-final class QueryVersions implements NodeService {
+public final class QueryVersions implements NodeService {
 
     private final ConsensusEngine engine;
     private final ProgramState state;
     private final MemberPrograms members;
 
-    QueryVersions(ConsensusEngine engine, VersionedStore store, MemberPrograms members) {
+    public QueryVersions(ConsensusEngine engine, VersionedStore store, MemberPrograms members) {
         this.engine = engine;
         this.state = store.programs();
         this.members = members;

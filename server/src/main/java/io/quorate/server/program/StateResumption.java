@@ -12,7 +12,6 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -20,7 +19,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lets the first leader of a restored cluster resume the {@link RestoredState}. */
-@Singleton
 public final class StateResumption implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(StateResumption.class);
 

@@ -14,7 +14,6 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -27,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * that is hardly used, with fewer than {@link #POSITION_MIN} applied positions, is left as it is,
  * unless it has keys that expire: they may need a time offset just when a member is down.
  */
-@Singleton
 public final class StateUpgrade implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(StateUpgrade.class);
 

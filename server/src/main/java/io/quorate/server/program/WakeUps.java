@@ -10,7 +10,6 @@ import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.kv.WriteGate;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +21,6 @@ import org.slf4j.LoggerFactory;
  * Proposes a wake-up for each program whose wake time is due. Only the leader proposes it, and only
  * if every member has the program.
  */
-@Singleton
 public final class WakeUps implements NodeService {
 
     private static final Logger LOG = LoggerFactory.getLogger(WakeUps.class);

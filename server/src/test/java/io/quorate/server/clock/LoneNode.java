@@ -22,6 +22,7 @@ import io.quorate.server.peer.Features;
 import io.quorate.server.peer.NoTransport;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.thread.ManualScheduler;
+import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
 import java.util.List;
 import java.util.Optional;
@@ -53,9 +54,11 @@ final class LoneNode extends FakeEngine implements Scheduler {
                         this,
                         store,
                         config.kvLimits(),
-                        Runnable::run,
-                        Runnable::run,
-                        clocks::commandMillis);
+                        new Readers(Runnable::run),
+                        this,
+                        clocks::commandMillis,
+                        clocks::commandMillis,
+                        bytes -> Optional.empty());
         this.correction =
                 new TimeCorrection(config, this, store, database, clocks, peers, transport, this);
         clocks.start();

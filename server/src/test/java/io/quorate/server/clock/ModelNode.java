@@ -23,21 +23,18 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.kv.DatabaseService;
+import io.quorate.server.group.KvGroup;
+import io.quorate.server.group.SharedParts;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.FakeEngine;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.kv.ReplicatedDatabase;
-import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.Features;
 import io.quorate.server.peer.LegacyExchange;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.PeerExchange;
-import io.quorate.server.program.KeyExpiry;
-import io.quorate.server.program.MemberPrograms;
-import io.quorate.server.program.ProgramCommands;
-import io.quorate.server.program.StateUpgrade;
+import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
 import java.util.HashMap;
 import java.util.List;
@@ -72,34 +69,26 @@ final class ModelNode implements Scheduler {
         Wire wire = new Wire();
         Features features = Features.of(store.programs().available(), !config.allowsDowngrade());
         PeerDirectory peers = new PeerDirectory(id, features, wire, this);
-        MemberPrograms members = new MemberPrograms(peers, store);
-        this.clocks = new Clocks(id, engine, store, peers, this);
-        this.database =
-                new ReplicatedDatabase(
+        PeerConnections noClientPorts = new PeerConnections(null, Runnable::run, this);
+        KvGroup group =
+                new KvGroup(
+                        new SharedParts(
+                                config,
+                                wire,
+                                peers,
+                                noClientPorts,
+                                () -> false,
+                                new Readers(Runnable::run),
+                                this),
                         engine,
-                        store,
-                        config.kvLimits(),
-                        Runnable::run,
-                        Runnable::run,
-                        clocks::commandMillis,
-                        clocks::readMillis,
-                        bytes -> Optional.empty());
-        ProgramCommands programs = new ProgramCommands(config, engine, members, clocks, this);
-        TimeCorrection correction =
-                new TimeCorrection(config, engine, store, database, clocks, peers, wire, this);
-        DeadlineGate gate = new DeadlineGate(config, engine, clocks, correction, this);
-        new DatabaseService(database, null, programs::of, gate).addTo(calls);
-        PeerConnections noClientPorts = new PeerConnections(null, Runnable::run, this::nanoTime);
+                        store);
+        this.clocks = group.clocks();
+        this.database = group.database();
+        group.addTo(calls);
         LegacyExchange legacy =
                 new LegacyExchange(config, wire, engine, peers, noClientPorts, this);
-        List.of(
-                        clocks,
-                        correction,
-                        gate,
-                        new PeerExchange(config, wire, peers, legacy, List.of(), this),
-                        new StateUpgrade(config, engine, store, database, peers, this),
-                        new KeyExpiry(engine, store, database, members, clocks, this))
-                .forEach(NodeService::start);
+        group.start();
+        new PeerExchange(config, wire, peers, legacy, List.of(), this).start();
         after(10 * APPLY_MILLIS, () -> every(10 * APPLY_MILLIS, this::applyLog));
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The clock of a cluster of one is set. {@code ServerSimulationTest} has larger clusters. */
+/** The clock of a cluster of one is set. {@code ServerWorldsTest} has larger clusters. */
 class TimeCorrectionTest {
     private static final long START = 1_800_000_000_000L;
     private static final long MINUTE = 60_000;

@@ -13,6 +13,7 @@ import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.peer.PeerConnections;
+import io.quorate.server.thread.ManualScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,7 @@ class ForwardingServiceTest {
     }
 
     private final List<String> asked = new ArrayList<>();
+    private final ManualScheduler scheduler = new ManualScheduler(0);
     private PeerConnections connections;
 
     private ForwardingService service(@Nullable KvFailure own, @Nullable KvFailure leader) {
@@ -98,11 +100,10 @@ class ForwardingServiceTest {
 
     private ForwardingService before(KvService own, @Nullable KvFailure leader) {
         connections =
-                new PeerConnections(
-                        address -> new End(address, leader), Runnable::run, System::nanoTime);
+                new PeerConnections(address -> new End(address, leader), Runnable::run, scheduler);
         IntFunction<String> addresses = member -> member == 2 ? "leader:2" : "";
         return new ForwardingService(
-                own, connections, addresses, addresses, TimeUnit.MINUTES.toNanos(1));
+                own, connections, addresses, addresses, TimeUnit.MINUTES.toNanos(1), scheduler);
     }
 
     private static <Q extends Message> String outcome(KvService service, KvMethod<Q, ?> method) {
@@ -212,10 +213,11 @@ class ForwardingServiceTest {
                 };
         return new ForwardingService(
                 new End("own", notLeader()),
-                new PeerConnections(address -> leader, Runnable::run, System::nanoTime),
+                new PeerConnections(address -> leader, Runnable::run, scheduler),
                 member -> "leader:2",
                 member -> "",
-                TimeUnit.MINUTES.toNanos(1));
+                TimeUnit.MINUTES.toNanos(1),
+                scheduler);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.thread.ManualScheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +25,10 @@ class ExpiryReadsTest {
     private final VersionedStore store = new VersionedStore(new FakeKvStore());
 
     /** The clock of the node is an hour past the key's deadline. */
-    private final ExpiryReads reads = new ExpiryReads(store, KvLimits.DEFAULT, () -> 3_600_100);
+    private final ManualScheduler scheduler = new ManualScheduler(0);
+
+    private final ExpiryReads reads =
+            new ExpiryReads(store, KvLimits.DEFAULT, () -> 3_600_100, scheduler);
 
     @BeforeEach
     void putAKeyThatExpires() {
@@ -54,7 +58,12 @@ class ExpiryReadsTest {
 
     @Test
     void withoutATickTheKeyIsShownAndOnlyTheFirstReadWaits() {
-        assertThat(get(KEY).join()).contains(KEY);
+        CompletableFuture<Optional<Bytes>> first = get(KEY);
+        assertThat(first).isNotDone();
+
+        scheduler.advance(1_000);
+
+        assertThat(first).isCompletedWithValue(Optional.of(KEY));
         assertThat(get(KEY)).isCompletedWithValue(Optional.of(KEY));
     }
 

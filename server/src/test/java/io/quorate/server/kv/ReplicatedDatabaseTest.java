@@ -25,6 +25,8 @@ import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.PositionedOperation;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.thread.ManualScheduler;
+import io.quorate.server.thread.Readers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -43,9 +46,19 @@ class ReplicatedDatabaseTest {
     private final FakeEngine engine = new FakeEngine();
     private final FakeKvStore store = new FakeKvStore();
     private final VersionedStore versions = new VersionedStore(store);
-    private final ReplicatedDatabase database =
-            new ReplicatedDatabase(
-                    engine, versions, new KvLimits(8, 8), Runnable::run, Runnable::run, () -> 9);
+    private final ReplicatedDatabase database = readingOn(Runnable::run);
+
+    private ReplicatedDatabase readingOn(Executor readers) {
+        return new ReplicatedDatabase(
+                engine,
+                versions,
+                new KvLimits(8, 8),
+                new Readers(readers),
+                new ManualScheduler(0),
+                () -> 9,
+                () -> 9,
+                bytes -> Optional.empty());
+    }
 
     @Test
     void decidedWriteHasItsVersion() {
@@ -78,9 +91,7 @@ class ReplicatedDatabaseTest {
     @Test
     void keysAreNotCountedByTheCaller() {
         Deque<Runnable> tasks = new ArrayDeque<>();
-        ReplicatedDatabase waiting =
-                new ReplicatedDatabase(
-                        engine, versions, new KvLimits(8, 8), tasks::add, Runnable::run, () -> 9);
+        ReplicatedDatabase waiting = readingOn(tasks::add);
 
         CompletableFuture<KvStatistics> counted = waiting.countStatistics().toCompletableFuture();
 

@@ -5,6 +5,9 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.group.StandaloneEngine;
+import io.quorate.server.thread.ManualScheduler;
+import io.quorate.server.thread.Readers;
+import java.util.Optional;
 
 /** A database on a {@link StandaloneEngine}, whose queries run on the caller's thread. */
 public record StandaloneStore(StandaloneEngine engine, ReplicatedDatabase database)
@@ -14,7 +17,14 @@ public record StandaloneStore(StandaloneEngine engine, ReplicatedDatabase databa
         return new StandaloneStore(
                 engine,
                 new ReplicatedDatabase(
-                        engine, store, limits, Runnable::run, Runnable::run, () -> 9));
+                        engine,
+                        store,
+                        limits,
+                        new Readers(Runnable::run),
+                        new ManualScheduler(0),
+                        () -> 9,
+                        () -> 9,
+                        bytes -> Optional.empty()));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvChange;
 import io.quorate.server.config.ProcessLimits;
+import io.quorate.server.thread.ManualScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class WatchesTest {
+    private static final long REFUSAL_TIMEOUT_MILLIS =
+            TimeUnit.NANOSECONDS.toMillis(Watch.REFUSAL_TIMEOUT_NANOS);
 
     private static CompletionStage<ChangePage> nothing(ChangeQuery query) {
         return CompletableFuture.completedStage(new ChangePage(List.of(), query.fromVersion() - 1));
@@ -36,9 +38,10 @@ class WatchesTest {
     }
 
     private final FakeChanges database = new FakeChanges();
-    private final AtomicLong clock = new AtomicLong();
+    private final ManualScheduler scheduler = new ManualScheduler(0);
+    private final List<Runnable> wakeUps = new ArrayList<>();
     private final Watches watches =
-            new Watches(database, new ProcessLimits(1L << 30, 65_536, 2), clock::get);
+            new Watches(database, new ProcessLimits(1L << 30, 65_536, 2), wakeUps::add, scheduler);
     private final FakeClient client = new FakeClient();
 
     private static final class FakeClient implements Watch.Client {
@@ -103,7 +106,7 @@ class WatchesTest {
                     return refusal(query);
                 });
         watch.wake();
-        clock.addAndGet(Watch.REFUSAL_TIMEOUT_NANOS - 1);
+        scheduler.advance(REFUSAL_TIMEOUT_MILLIS - 1);
         watch.wake();
         assertThat(client.ends).isEmpty();
         assertThat(asked).contains(8L).containsOnly(8L);
@@ -114,7 +117,7 @@ class WatchesTest {
         assertThat(client.pages).extracting(ChangePage::throughVersion).contains(7L, 9L);
         database.answer(WatchesTest::refusal);
         watch.wake();
-        clock.addAndGet(Watch.REFUSAL_TIMEOUT_NANOS - 1);
+        scheduler.advance(REFUSAL_TIMEOUT_MILLIS - 1);
         watch.wake();
         assertThat(client.ends).as("the time starts again").isEmpty();
     }
@@ -123,7 +126,7 @@ class WatchesTest {
     void watchEndsWhenItIsRefusedForTooLong() {
         database.answer(WatchesTest::refusal);
         Watch watch = begin(client);
-        clock.addAndGet(Watch.REFUSAL_TIMEOUT_NANOS);
+        scheduler.advance(REFUSAL_TIMEOUT_MILLIS);
         watch.wake();
 
         assertThat(client.ends).hasSize(1);
@@ -140,33 +143,21 @@ class WatchesTest {
         assertThat(client.ends).hasSize(1);
     }
 
-    /** Slow reading does not delay the thread that applies. */
     @Test
-    void watchesDoNotDelayTheThreadThatApplies() throws InterruptedException {
+    void watchesReadOnTheWakerAndNotOnTheThreadThatApplies() {
         database.answer(WatchesTest::nothing);
         begin(client);
-        CountDownLatch reading = new CountDownLatch(1);
-        CountDownLatch applied = new CountDownLatch(1);
-        database.answer(
-                query -> {
-                    reading.countDown();
-                    try {
-                        assertThat(applied.await(30, TimeUnit.SECONDS)).isTrue();
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                    return nothing(query);
-                });
+        database.answer(through(7, Bytes.utf8("v")));
 
         database.applied();
+        assertThat(client.pages).extracting(ChangePage::throughVersion).doesNotContain(7L);
 
-        assertThat(reading.await(30, TimeUnit.SECONDS)).isTrue();
-        database.applied();
-        applied.countDown();
+        wakeUps.remove(0).run();
+        assertThat(client.pages).extracting(ChangePage::throughVersion).contains(7L);
     }
 
     @Test
-    void watchThatFailsTakesNoOtherWithIt() throws InterruptedException {
+    void watchThatFailsTakesNoOtherWithIt() {
         database.answer(WatchesTest::nothing);
         begin(client);
         FakeClient other = new FakeClient();
@@ -179,8 +170,9 @@ class WatchesTest {
                 });
 
         database.applied();
+        wakeUps.remove(0).run();
 
-        assertThat(asked.await(30, TimeUnit.SECONDS)).as("both were tried").isTrue();
+        assertThat(asked.getCount()).as("watches that were not tried").isZero();
     }
 
     /** 64 changes of a MiB are the most that may wait for clients that accept nothing. */

@@ -83,7 +83,7 @@ insecure = true
                             throw new IllegalStateException("no client port");
                         },
                         Runnable::run,
-                        () -> 0);
+                        peer.scheduler());
         LegacyExchange legacy =
                 new LegacyExchange(
                         peer.config(),

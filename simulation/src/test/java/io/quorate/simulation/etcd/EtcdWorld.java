@@ -2,7 +2,6 @@ package io.quorate.simulation.etcd;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
-import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvCommandCodec;
@@ -10,10 +9,6 @@ import io.quorate.kv.KvError;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
-import io.quorate.kv.KvStore;
-import io.quorate.kv.KvStoreContext;
-import io.quorate.kv.KvStoreProvider;
-import io.quorate.kv.MemoryKvStoreProvider;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.SessionCall;
 import io.quorate.kv.etcd.program.EtcdProgram;
@@ -31,10 +26,12 @@ import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.simulation.server.ClientPorts;
+import io.quorate.simulation.server.HostScheduler;
+import io.quorate.simulation.server.SimulatedServer;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,8 +51,6 @@ import java.util.stream.Stream;
  */
 final class EtcdWorld implements SimServer {
 
-    static final long START_MILLIS = 1_700_000_000_000L;
-
     /** No outage of this length may cost a lease its life. */
     private static final long OUTAGE_MILLIS = 1_300;
 
@@ -70,8 +65,9 @@ final class EtcdWorld implements SimServer {
     final EtcdModel model = new EtcdModel();
     final RandomRequests requests;
     final List<WatchClient> watchClients = new ArrayList<>();
-    final Map<NodeId, EtcdNode> nodes = new LinkedHashMap<>();
+    final ClientPorts ports = new ClientPorts();
 
+    private final Map<NodeId, EtcdNode> nodes = new LinkedHashMap<>();
     private final int scale;
     private final Set<String> seen;
     private final VersionedStore reference;
@@ -103,16 +99,10 @@ final class EtcdWorld implements SimServer {
     }
 
     VersionedStore newStore() {
-        KvStoreProvider memory = new MemoryKvStoreProvider();
-        KvStore store =
-                memory.open(
-                        new KvStoreContext(
-                                Path.of("unused"),
-                                KvLimits.DEFAULT,
-                                false,
-                                Settings.defaults(memory)));
         return new VersionedStore(
-                store, new KeptWindow(20, 1 << 16), Programs.of(new EtcdProgram(scale)));
+                SimulatedServer.emptyStore(),
+                new KeptWindow(20, 1 << 16),
+                Programs.of(new EtcdProgram(scale)));
     }
 
     void note(String what) {
@@ -134,7 +124,10 @@ final class EtcdWorld implements SimServer {
     @Override
     public Bytes command(SimRandom random, long nowMillis) {
         return KvCommandCodec.encode(
-                new KvCommand(new KvCommand.Tick(), Optional.empty(), START_MILLIS + nowMillis));
+                new KvCommand(
+                        new KvCommand.Tick(),
+                        Optional.empty(),
+                        HostScheduler.START_MILLIS + nowMillis));
     }
 
     @Override

@@ -1,16 +1,13 @@
 package io.quorate.simulation.etcd;
 
-import io.quorate.api.Providers;
+import io.quorate.simulation.EngineChangeWorlds;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimOptions;
-import io.quorate.testkit.sim.SimRequest;
-import io.quorate.testkit.sim.SimulatedEngine;
 import io.quorate.testkit.sim.Simulation;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -26,10 +23,7 @@ public final class EtcdWorlds {
      * @param seen collects the rare things that have happened
      */
     public static Simulation<?> simulation(long seed, Set<Fault> faults, Set<String> seen) {
-        SimulatedEngine engine =
-                Providers.load("engine", ServiceLoader.load(SimulatedEngine.class))
-                        .named(seed % 2 == 0 ? "paxos" : "raft");
-        return on(engine.simulation(seed, new SimRequest(3, "majority", null)), seed, faults, seen);
+        return on(EngineChangeWorlds.ofServers(seed), seed, faults, seen);
     }
 
     /** As {@link #simulation}, on the engines of another simulation. */

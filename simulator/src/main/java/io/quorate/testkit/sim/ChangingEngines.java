@@ -174,7 +174,7 @@ final class ChangingEngines implements EngineExtension {
         world.timeline.after(
                 random.exponential(MEAN_INTERVAL_NANOS),
                 () -> {
-                    if (!cluster.haveFaultsStopped()) {
+                    if (changes.isRequested() && !cluster.haveFaultsStopped()) {
                         requestChange();
                         start();
                     }

@@ -19,6 +19,7 @@ public final class EngineChanges {
     private final TreeMap<String, Kind> kinds = new TreeMap<>();
     private final TreeMap<String, Integer> counts = new TreeMap<>();
     private final String first;
+    private boolean isRequested = true;
 
     /**
      * @param first the name of the engine that groups begin with
@@ -33,9 +34,19 @@ public final class EngineChanges {
         return this;
     }
 
+    /** Lets nobody request a change, so that a group could change its engine, but keeps it. */
+    public EngineChanges withoutRequests() {
+        isRequested = false;
+        return this;
+    }
+
     /** How often each kind of event occurred, such as requested, completed and failed changes. */
     public Map<String, Integer> counts() {
         return counts;
+    }
+
+    boolean isRequested() {
+        return isRequested;
     }
 
     String first() {

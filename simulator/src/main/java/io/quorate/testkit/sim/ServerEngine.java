@@ -87,6 +87,11 @@ record ServerEngine(ConsensusEngine engine, SimWorkload workload, ApplicationChe
     }
 
     @Override
+    public String quorum() {
+        return engine.quorum();
+    }
+
+    @Override
     public String explain() {
         return engine.explain();
     }

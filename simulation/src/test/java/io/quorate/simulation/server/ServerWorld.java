@@ -1,42 +1,37 @@
-package io.quorate.server.simulation;
+package io.quorate.simulation.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
-import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvCommandCodec;
-import io.quorate.kv.KvLimits;
+import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvOperation;
+import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStore;
-import io.quorate.kv.KvStoreContext;
-import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Programs;
+import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.VersionedStore;
-import io.quorate.server.config.NodeConfig;
+import io.quorate.kv.v1.WriteReply;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 
 /**
  * The servers of one simulated world, with the troubles that its seed draws: wrong clocks, full
@@ -44,12 +39,13 @@ import java.util.function.IntFunction;
  *
  * <p>Safety: no command carries the time of the one wrong clock, and setting all clocks right does
  * not advance the group's time; no node meets a feature that it lacks; no sound replica is found
- * diverged. Liveness is in {@link #pendingGoal}.
+ * diverged; and the rules of {@link NumberedCalls}. Liveness is in {@link #pendingGoal}.
  */
 final class ServerWorld implements SimServer {
-    static final long START_MILLIS = 1_700_000_000_000L;
-    static final KeptWindow WINDOW = new KeptWindow(10, 1 << 12);
     static final String PROGRAM = "versioned";
+
+    private static final long START_MILLIS = HostScheduler.START_MILLIS;
+    private static final KeptWindow WINDOW = new KeptWindow(10, 1 << 12);
 
     private static final long HOUR_MILLIS = 3_600_000;
 
@@ -97,15 +93,17 @@ final class ServerWorld implements SimServer {
         }
     }
 
+    final ClientPorts ports = new ClientPorts();
+    final NumberedCalls calls = new NumberedCalls();
+
     private final int size;
     private final CommonError commonError;
-    private final IntFunction<NodeConfig> configs;
     private final SimRandom random;
     private final NodeId wrongClock;
     private final long clockErrorMillis;
     private final Set<NodeId> upgraded = new HashSet<>();
     private final Set<NodeId> fullDisks = new HashSet<>();
-    private final Map<NodeId, SimulatedNode> nodes = new TreeMap<>();
+    private final Map<NodeId, ServerNode> nodes = new TreeMap<>();
     private final Set<String> seen;
     private Optional<NodeId> wrongState;
     private SimHost lastHost;
@@ -117,9 +115,8 @@ final class ServerWorld implements SimServer {
      *
      * @param seen collects what has happened, for the test's check of coverage
      */
-    ServerWorld(long seed, int size, IntFunction<NodeConfig> configs, Set<String> seen) {
+    ServerWorld(long seed, int size, Set<String> seen) {
         this.size = size;
-        this.configs = configs;
         this.seen = seen;
         this.random = new SimRandom(seed).split("servers");
         this.wrongClock = anyNode();
@@ -159,24 +156,18 @@ final class ServerWorld implements SimServer {
             upgraded.add(id);
         }
         KvStore data =
-                wrongState.equals(Optional.of(id)) ? withWrongDigests(emptyStore()) : emptyStore();
-        SimulatedNode node =
-                new SimulatedNode(
+                wrongState.equals(Optional.of(id))
+                        ? withWrongDigests(SimulatedServer.emptyStore())
+                        : SimulatedServer.emptyStore();
+        Programs programs = upgraded.contains(id) ? NEW_BUILD : OLD_BUILD;
+        ServerNode node =
+                new ServerNode(
                         this,
                         host,
-                        configs.apply(id.value()),
-                        data,
-                        upgraded.contains(id) ? NEW_BUILD : OLD_BUILD,
+                        new VersionedStore(data, WINDOW, programs),
                         upgraded.contains(id));
         nodes.put(id, node);
         return node;
-    }
-
-    private static KvStore emptyStore() {
-        KvStoreProvider memory = KvStoreProvider.all().named("memory");
-        return memory.open(
-                new KvStoreContext(
-                        Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory)));
     }
 
     /** Only digests read a view, so the simulator's own comparison of the replicas still holds. */
@@ -187,13 +178,16 @@ final class ServerWorld implements SimServer {
                         new Class<?>[] {KvStore.class},
                         (proxy, method, arguments) ->
                                 method.invoke(
-                                        method.getName().equals("view") ? emptyStore() : store,
+                                        method.getName().equals("view")
+                                                ? SimulatedServer.emptyStore()
+                                                : store,
                                         arguments));
     }
 
     @Override
     public StateMachine newMachine() {
-        return new KvStateMachine(new VersionedStore(emptyStore(), WINDOW, NEW_BUILD));
+        return new KvStateMachine(
+                new VersionedStore(SimulatedServer.emptyStore(), WINDOW, NEW_BUILD));
     }
 
     @Override
@@ -217,7 +211,17 @@ final class ServerWorld implements SimServer {
             seen.add("expiry");
         }
         if (command.action() instanceof KvCommand.Run proposed) {
-            return decided(LimitedCall.callIn(proposed).orElseThrow());
+            KvCommand.Run run = LimitedCall.callIn(proposed).orElseThrow();
+            boolean isCallOfClient =
+                    run.program().name().equals(PROGRAM)
+                            && !run.arguments().isEmpty()
+                            && KvOperationCodec.decodeOutcome(result) instanceof KvOutcome.Replied;
+            return decided(run)
+                    .or(
+                            () ->
+                                    isCallOfClient
+                                            ? calls.executed(run.arguments().get(0))
+                                            : Optional.empty());
         }
         return Optional.empty();
     }
@@ -248,18 +252,20 @@ final class ServerWorld implements SimServer {
      * Records the outcome of a client's call at a node. An operator frees the disks at the first
      * refusal.
      */
-    void answered(SimHost at, KvOutcome.Replied reply, Throwable failure) {
-        if (!at.haveFaultsStopped()) {
+    void answered(SimHost at, boolean isAtLeader, WriteReply reply, Throwable failure) {
+        if (!isAtLeader && failure == null) {
+            seen.add("forwarded write");
+        }
+        if (!isAtLeader || !at.haveFaultsStopped()) {
             return;
         }
         if (failure == null) {
-            usesNewProgram |= reply.reply().equals(Bytes.utf8("2"));
+            usesNewProgram |= reply.getReply().toStringUtf8().equals("2");
             writesWork |= !fullDisks.contains(at.id()) && fullDisks.size() <= size / 2;
             if (writesWork && !fullDisks.isEmpty()) {
                 seen.add("writes beside a full disk");
             }
-        } else if (failure.getCause() instanceof ConsensusException refusal
-                && refusal.error() instanceof ConsensusError.DiskFull
+        } else if (KvFailure.of(failure).detail().getCode().equals(KvErrorCode.DISK_FULL)
                 && fullDisks.size() > size / 2) {
             fullDisks.clear();
             seen.add("refusal for full disks");
@@ -315,7 +321,7 @@ final class ServerWorld implements SimServer {
             return Optional.empty();
         }
         if (upgraded.size() < size
-                && nodes.values().stream().anyMatch(SimulatedNode::reportsWrongTime)) {
+                && nodes.values().stream().anyMatch(ServerNode::reportsWrongTime)) {
             seen.add("wrong time reported");
             return Optional.empty();
         }

@@ -1,0 +1,21 @@
+package io.quorate.server.group;
+
+import io.quorate.api.Transport;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.disk.LocalDisk;
+import io.quorate.server.peer.PeerConnections;
+import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.thread.Readers;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+
+/** What a node has once, and lends to each {@link KvGroup}. */
+@Singleton
+public record SharedParts(
+        NodeConfig config,
+        Transport transport,
+        PeerDirectory peers,
+        PeerConnections connections,
+        LocalDisk disk,
+        Readers readers,
+        Scheduler scheduler) {}
