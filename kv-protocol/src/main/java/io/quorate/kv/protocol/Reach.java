@@ -29,9 +29,11 @@ public final class Reach implements AutoCloseable {
     }
 
     /**
-     * @param later runs a task after the probe interval
+     * As {@link #Reach(KvConnection)}, with the caller's timer. Internal.
+     *
+     * @param later runs a task after the pause between two pings
      */
-    Reach(KvConnection connection, Executor later) {
+    public Reach(KvConnection connection, Executor later) {
         this.connection = connection;
         this.later = later;
     }

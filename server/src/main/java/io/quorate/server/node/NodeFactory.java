@@ -107,9 +107,7 @@ final class NodeFactory {
         Executor connector = task -> DaemonThreads.named("peer-connector").newThread(task).start();
         PeerConnections connections =
                 new PeerConnections(
-                        address -> PeerConnections.open(own.get(), address),
-                        connector,
-                        scheduler::nanoTime);
+                        address -> PeerConnections.open(own.get(), address), connector, scheduler);
         scheduler.everyBlocking(IDLE_CONNECTIONS_PERIOD_MILLIS, connections::closeIdle);
         credentials.onChange(connections::renew);
         return connections;
