@@ -52,8 +52,8 @@ public interface GroupContext {
     /**
      * The highest version that a command has required so far, including the present one; 0 if there
      * is none. No replica of a lower version gets this far, so code that changes what an older
-     * command does may depend on it. A state machine may also call this while it writes or loads a
-     * snapshot.
+     * command does may depend on it. A state machine may also call this while it captures or loads
+     * a snapshot.
      */
     int versionInUse();
 

@@ -18,9 +18,13 @@ public record SubmitLimits(Duration timeout, Duration keyLifetime, int keysMax) 
     /** The length of the longest idempotency key, in bytes of UTF-8. */
     public static final int KEY_BYTES_MAX = 255;
 
-    /** A timeout of 10 s, and up to a million idempotency keys, each remembered for one hour. */
+    /**
+     * A timeout of 10 s, and up to 20 million idempotency keys, each remembered for one hour. With
+     * exactly this number, the limit is lowered to the keys that fit into a quarter of each
+     * member's heap, but not below a million.
+     */
     public static final SubmitLimits DEFAULT =
-            new SubmitLimits(Duration.ofSeconds(10), Duration.ofHours(1), 1_000_000);
+            new SubmitLimits(Duration.ofSeconds(10), Duration.ofHours(1), 20_000_000);
 
     public SubmitLimits {
         check("timeout", timeout);

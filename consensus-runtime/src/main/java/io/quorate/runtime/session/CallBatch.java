@@ -65,13 +65,15 @@ final class CallBatch {
 
     private Bytes encode(long sequence, Submission submission) {
         SessionCommand.Key key = submission.key();
-        return new SessionCommand.Call(
-                        view.timestamp().orElse(0),
-                        session,
-                        sequence,
-                        acknowledged,
-                        key == null ? null : key.extendedBy(view.possibleJumpMillis()),
-                        submission.command())
-                .encode();
+        Bytes call =
+                new SessionCommand.Call(
+                                view.timestamp().orElse(0),
+                                session,
+                                sequence,
+                                acknowledged,
+                                key == null ? null : key.extendedBy(view.possibleJumpMillis()),
+                                submission.command())
+                        .encode();
+        return ContextCommand.Requiring.wrap(submission.requiredVersion(), call);
     }
 }

@@ -2,13 +2,14 @@ package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
+import io.quorate.api.StateMachine;
 import io.quorate.api.session.SessionTable;
 import io.quorate.runtime.Invariant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +34,7 @@ final class Deduplicator {
         /** Applies the application's commands, and returns their results. */
         List<Bytes> execute(List<Decision> decisions);
 
-        /** Is called when the group's first session opens, before any later command is executed. */
+        /** Is called when the group gets its first rows, before any later command is executed. */
         default void onFirstSession(long position) {}
     }
 
@@ -42,10 +43,11 @@ final class Deduplicator {
     private final LongConsumer onBlank;
     private final SessionTable sessions = new SessionTable(SessionCommand.WINDOW_SIZE);
     private final IdempotencyKeys keys;
+    private final ReplicatedContext context;
 
     /**
      * The group's time, which is the latest timestamp of any applied command; 0 until the first
-     * session is opened. A copy for other threads to read.
+     * session is opened or version is recorded. A copy for other threads to read.
      */
     private volatile long timeMillis;
 
@@ -55,19 +57,28 @@ final class Deduplicator {
      * @param onBlank receives the position of each blank command, a no-op that the state machine
      *     does not see
      */
-    Deduplicator(SessionRows rows, Listener listener, LongConsumer onBlank) {
+    Deduplicator(StateMachine machine, SessionRows rows, Listener listener, LongConsumer onBlank) {
         this.onBlank = onBlank;
         this.rows = rows;
         this.listener = listener;
         this.keys = new IdempotencyKeys(rows);
+        this.context = new ReplicatedContext(machine, rows, this::timeMillis);
     }
 
-    /** The group's time; 0 if no session was ever opened. Any thread may call this. */
+    ReplicatedContext context() {
+        return context;
+    }
+
+    IdempotencyKeys keys() {
+        return keys;
+    }
+
+    /** The group's time; 0 unless {@link #isInUse}. Any thread may call this. */
     long timeMillis() {
         return timeMillis;
     }
 
-    /** Whether a session was ever opened. Any thread may call this. */
+    /** Whether a session was ever opened, or a version recorded. Any thread may call this. */
     boolean isInUse() {
         return timeMillis != 0;
     }
@@ -105,6 +116,9 @@ final class Deduplicator {
             onPlainCommands();
             return resultsOf(decisions.subList(0, SessionCommand.countPlain(decisions)), state);
         }
+        if (ContextCommand.isOne(first.command())) {
+            return List.of(applyToContext(first, state));
+        }
         SessionCommand command = SessionCommand.decode(first.command());
         if (command instanceof SessionCommand.Call call) {
             List<Bytes> outcomes = call(call, decisions, state);
@@ -114,17 +128,65 @@ final class Deduplicator {
             return outcomes;
         }
         if (command instanceof SessionCommand.Open open) {
-            if (!isInUse()) {
-                state.onFirstSession(first.position());
-            }
+            begin(open.timeMillis(), first.position(), state);
             return List.of(open(open, first.position()).encode());
         }
         onBlank.accept(first.position());
         return List.of(Bytes.EMPTY);
     }
 
+    /**
+     * Applies a {@link ContextCommand}, and returns the result of the command within it, if any.
+     */
+    private Bytes applyToContext(Decision decision, State state) {
+        ContextCommand command = ContextCommand.decode(decision.command());
+        if (command instanceof ContextCommand.Announce announce) {
+            begin(announce.timeMillis(), decision.position(), state);
+            context.announce(announce);
+            return Bytes.EMPTY;
+        }
+        Invariant.check(
+                context.versions().hasBegun(),
+                "position %d uses the group's versions, but the state has lost its session rows",
+                decision.position());
+        if (command instanceof ContextCommand.Requiring requiring) {
+            context.require(requiring.version(), decision.position());
+            return applyWithin(decision, requiring.command(), state);
+        }
+        if (command instanceof ContextCommand.Stamped stamped) {
+            return at(stamped.stamp(), () -> applyWithin(decision, stamped.command(), state));
+        }
+        ContextCommand.Fire fire = (ContextCommand.Fire) command;
+        return at(
+                fire.stamp(),
+                () -> {
+                    context.fire(fire.countMax(), decision.position());
+                    return Bytes.EMPTY;
+                });
+    }
+
+    private Bytes applyWithin(Decision outer, Bytes command, State state) {
+        return applyPrefix(List.of(new Decision(outer.position(), outer.epoch(), command)), state)
+                .get(0);
+    }
+
+    private Bytes at(ContextCommand.Stamp stamp, Supplier<Bytes> change) {
+        advance(stamp.timeMillis());
+        context.setLatestMillis(stamp.latestMillis());
+        Bytes result = change.get();
+        context.setLatestMillis(0);
+        return result;
+    }
+
+    /** Advances the time for a command that may be the first to leave rows. */
+    private void begin(long millis, long position, State state) {
+        if (!isInUse()) {
+            state.onFirstSession(position);
+        }
+        advance(Math.max(1, millis));
+    }
+
     private Outcome open(SessionCommand.Open open, long id) {
-        advance(Math.max(1, open.timeMillis()));
         return sessions.open(id, open.timeoutMillis(), rows)
                 ? new Outcome(Outcome.Kind.OPENED, Bytes.utf8(Long.toString(id)))
                 : Outcome.retry("the group has " + SessionTable.SESSIONS_MAX + " sessions");
@@ -140,7 +202,7 @@ final class Deduplicator {
                     timeMillis,
                     sessions.nowMillis());
             timeMillis = sessions.nowMillis();
-            rows.putTime(sessions.nowMillis());
+            rows.putTime(sessions.nowMillis(), context.versions().hasBegun());
         }
     }
 
@@ -251,12 +313,16 @@ final class Deduplicator {
     }
 
     /**
-     * Captures all sessions, outcomes and keys as {@link SessionRows}, for a snapshot. Another
-     * thread may iterate over the result later.
+     * Captures all tables as {@link SessionRows}, for a snapshot. Another thread may iterate over
+     * the result later.
      */
     Iterable<Map.Entry<Bytes, Bytes>> captureRows() {
         List<Map.Entry<Bytes, Bytes>> captured = new ArrayList<>();
-        captured.add(Map.entry(SessionRows.TIME_KEY, SessionRows.encodeTime(sessions.nowMillis())));
+        boolean needsContext = context.versions().hasBegun() || context.own().oldestReader() > 0;
+        captured.add(
+                Map.entry(
+                        SessionRows.TIME_KEY,
+                        SessionRows.encodeTime(sessions.nowMillis(), needsContext)));
         for (SessionTable.Session session : sessions.sessions()) {
             captured.add(Map.entry(SessionRows.sessionKey(session.id()), session.encode()));
             session.forEachOutcome(
@@ -266,46 +332,41 @@ final class Deduplicator {
                                             SessionRows.outcomeKey(session.id(), sequence),
                                             outcome)));
         }
-        List<UsedKey> usedKeys = keys.copy();
-        // There may be millions of keys, so they are encoded later, off the apply thread.
+        // There may be millions of keys and timers, so they are encoded later, off the apply
+        // thread.
+        List<byte[]> usedKeys = keys.copy();
+        Supplier<Stream<Map.Entry<Bytes, Bytes>>> contextRows = context.captureRows();
         return () ->
-                Stream.concat(captured.stream(), usedKeys.stream().map(Deduplicator::rowOf))
+                Stream.concat(
+                                Stream.concat(captured.stream(), contextRows.get()),
+                                usedKeys.stream().map(UsedKey::unpack).map(SessionRows::rowOf))
                         .iterator();
     }
 
-    private static Map.Entry<Bytes, Bytes> rowOf(UsedKey key) {
-        return Map.entry(SessionRows.keyKey(key.name()), key.encode());
-    }
-
-    /** Replaces the sessions and keys with stored ones. */
-    void load(Map<Bytes, Bytes> stored) {
-        Bytes time = stored.get(SessionRows.TIME_KEY);
-        sessions.reset(time == null ? 0 : SessionRows.decodeTime(time));
+    /**
+     * Replaces all tables with stored ones.
+     *
+     * @param packedKeys further keys, besides those in {@code stored}
+     */
+    void load(Map<Bytes, Bytes> stored, List<byte[]> packedKeys) {
+        sessions.reset(SessionRows.timeOf(stored));
         keys.clear();
-        forEach(
+        SessionRows.forEach(
                 stored,
                 SessionRows.SESSION,
                 (key, value) -> sessions.loadSession(SessionRows.number(key, 0), value));
-        forEach(
+        SessionRows.forEach(
                 stored,
                 SessionRows.OUTCOME,
                 (key, value) ->
                         sessions.addOutcome(
                                 SessionRows.number(key, 0), SessionRows.number(key, 1), value));
-        forEach(
+        SessionRows.forEach(
                 stored,
                 SessionRows.KEY,
-                (key, value) -> keys.load(UsedKey.decode(key.slice(1, key.size()), value)));
+                (key, value) -> keys.load(SessionRows.packedKeyOf(key, value)));
+        packedKeys.forEach(keys::load);
         timeMillis = sessions.nowMillis();
-    }
-
-    private static void forEach(
-            Map<Bytes, Bytes> stored, byte kind, BiConsumer<Bytes, Bytes> visitor) {
-        stored.forEach(
-                (key, value) -> {
-                    if (key.get(0) == kind) {
-                        visitor.accept(key, value);
-                    }
-                });
+        context.load(stored);
     }
 }

@@ -23,7 +23,11 @@ final class DurableSessions implements StateMachine {
     private final DurableStateMachine state;
     private final SessionRows rows;
     private final Deduplicator deduplicator;
+    private final ReplicatedContext context;
     private final LongConsumer marker;
+
+    /** Whether the stored rows name another version than this state machine's as their writer. */
+    private boolean hasOtherWriter;
 
     /**
      * @param rows must track the changes of {@code deduplicator}
@@ -39,7 +43,17 @@ final class DurableSessions implements StateMachine {
         this.state = state;
         this.rows = rows;
         this.deduplicator = deduplicator;
-        deduplicator.load(state.sessionRows());
+        this.context = deduplicator.context();
+        context.attach(loadRows());
+    }
+
+    /** Loads the committed rows, unless they are too new, and returns them. */
+    private Map<Bytes, Bytes> loadRows() {
+        Map<Bytes, Bytes> stored = state.sessionRows();
+        context.own().checkReads(stored);
+        deduplicator.load(stored, List.of());
+        hasOtherWriter = !StateVersion.of(stored).equals(context.own());
+        return stored;
     }
 
     @Override
@@ -49,9 +63,19 @@ final class DurableSessions implements StateMachine {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        List<Bytes> results = deduplicator.apply(decisions, this::execute);
-        state.commit(decisions.get(decisions.size() - 1).position(), rows.takeChanges());
+        List<Bytes> results =
+                deduplicator.apply(decisions, own -> context.execute(own, this::execute));
+        commit(decisions.get(decisions.size() - 1).position());
         return results;
+    }
+
+    private void commit(long position) {
+        Map<Bytes, Optional<Bytes>> changes = rows.takeChanges();
+        if (hasOtherWriter) {
+            changes.put(SessionRows.WRITER_KEY, context.own().encode());
+            hasOtherWriter = false;
+        }
+        state.commit(position, changes);
     }
 
     private List<Bytes> execute(List<Decision> decisions) {
@@ -69,6 +93,9 @@ final class DurableSessions implements StateMachine {
 
     @Override
     public StateSnapshot prepareSnapshot() {
+        if (hasOtherWriter) {
+            commit(state.lastApplied());
+        }
         return state.prepareSnapshot();
     }
 
@@ -76,19 +103,28 @@ final class DurableSessions implements StateMachine {
     public void restore(long position, InputStream in) throws IOException {
         SnapshotWithRows snapshot = SnapshotWithRows.open(in);
         if (snapshot.rows().isEmpty()) {
-            state.restore(position, snapshot.state());
+            // The rows are within the state, so one that is too new is refused only afterwards,
+            // and again at each start.
+            context.restore(state::sessionRows, () -> state.restore(position, snapshot.state()));
         } else {
             // The snapshot has session rows in front of the state, so it dates from before the
             // application became a DurableStateMachine. First record durably that the state depends
             // on sessions: if a crash keeps the restored state but loses the rows, the next start
             // then detects the loss.
-            marker.accept(position);
-            state.restore(position, snapshot.state());
+            context.own().checkReads(snapshot.rows());
+            if (snapshot.hasSessions()) {
+                marker.accept(position);
+            }
+            context.restore(snapshot::rows, () -> state.restore(position, snapshot.state()));
             Map<Bytes, Optional<Bytes>> added = new HashMap<>();
             snapshot.rows().forEach((key, value) -> added.put(key, Optional.of(value)));
+            for (byte[] packed : snapshot.packedKeys()) {
+                Map.Entry<Bytes, Bytes> row = SessionRows.rowOf(UsedKey.unpack(packed));
+                added.put(row.getKey(), Optional.of(row.getValue()));
+            }
             state.commit(position, added);
         }
-        deduplicator.load(state.sessionRows());
+        loadRows();
         deduplicator.onPlainCommands();
     }
 

@@ -1,58 +1,102 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
-import io.quorate.runtime.Invariant;
+import io.quorate.api.SubmitLimits;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
+import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /**
  * The idempotency keys of a group, each with the outcome of its command. They expire by the group's
- * time.
+ * time, and never sooner: at the limit, a new key is refused.
  */
 final class IdempotencyKeys {
 
     /** The maximum number of expired keys that one command removes. */
     private static final int EXPIRED_PER_COMMAND = 16;
 
+    /** The heap that a key takes beside its packed bytes, on average. */
+    private static final int OVERHEAD_BYTES = 45;
+
+    /** The keys that a group has room for by default, however small the members' heaps are. */
+    private static final int DEFAULT_COUNT_MIN = 1_000_000;
+
     private final SessionRows rows;
-    private final Map<Bytes, UsedKey> byName = new HashMap<>();
-    private final TreeSet<UsedKey> byDeadline =
-            new TreeSet<>(
-                    Comparator.comparingLong(UsedKey::deadlineMillis).thenComparing(UsedKey::name));
+    private KeyIndex byName = new KeyIndex();
+    private PriorityQueue<byte[]> byDeadline = new PriorityQueue<>(UsedKey::compare);
+
+    /** Expired keys that were used again. They leave {@link #byDeadline} only from its head. */
+    private final Set<byte[]> replaced = Collections.newSetFromMap(new IdentityHashMap<>(1));
+
+    private long packedBytes;
+    private volatile int bytesPerKey = OVERHEAD_BYTES;
 
     IdempotencyKeys(SessionRows rows) {
         this.rows = rows;
     }
 
+    /** The heap that this process can spare for the keys of a group. */
+    static long spareBytes() {
+        return Runtime.getRuntime().maxMemory() / 4;
+    }
+
+    /**
+     * The limit that a new command carries. Any thread may call this.
+     *
+     * @param spareBytes what every member can spare; this lowers only the default
+     */
+    int countMax(SubmitLimits limits, long spareBytes) {
+        return limits.keysMax() == SubmitLimits.DEFAULT.keysMax()
+                ? (int)
+                        Math.min(
+                                limits.keysMax(),
+                                Math.max(DEFAULT_COUNT_MIN, spareBytes / bytesPerKey))
+                : limits.keysMax();
+    }
+
     void clear() {
-        byName.clear();
-        byDeadline.clear();
+        byName = new KeyIndex();
+        byDeadline = new PriorityQueue<>(UsedKey::compare);
+        replaced.clear();
+        packedBytes = 0;
     }
 
-    void load(UsedKey key) {
-        byName.put(key.name(), key);
-        byDeadline.add(key);
-        checkIndex();
+    void load(byte[] packed) {
+        byName.add(packed);
+        byDeadline.add(packed);
+        packedBytes += packed.length;
+        bytesPerKey = OVERHEAD_BYTES + (int) (packedBytes / size());
     }
 
-    List<UsedKey> copy() {
-        return new ArrayList<>(byDeadline);
+    private int size() {
+        return byDeadline.size() - replaced.size();
+    }
+
+    /** The packed keys, which never change. */
+    List<byte[]> copy() {
+        List<byte[]> copy = new ArrayList<>(byDeadline);
+        if (!replaced.isEmpty()) {
+            copy.removeIf(replaced::contains);
+        }
+        return copy;
     }
 
     /** Removes some of the expired keys. */
     void expire(long nowMillis) {
-        for (int i = 0; i < EXPIRED_PER_COMMAND && !byDeadline.isEmpty(); i++) {
-            UsedKey first = byDeadline.first();
-            if (first.deadlineMillis() >= nowMillis) {
-                return;
+        int removed = 0;
+        while (removed < EXPIRED_PER_COMMAND
+                && !byDeadline.isEmpty()
+                && UsedKey.deadlineOf(byDeadline.element()) < nowMillis) {
+            byte[] first = byDeadline.remove();
+            if (replaced.isEmpty() || !replaced.remove(first)) {
+                forget(first);
+                removed++;
             }
-            remove(first);
         }
     }
 
@@ -60,39 +104,32 @@ final class IdempotencyKeys {
     Bytes executeOnce(
             SessionCommand.Key key, Bytes command, long nowMillis, Supplier<Bytes> execute) {
         int checksum = checksum(command);
-        UsedKey known = byName.get(key.name());
-        if (known != null && known.deadlineMillis() >= nowMillis) {
-            return known.checksum() == checksum
-                    ? known.outcome()
-                    : Outcome.of(Outcome.Kind.KEY_REUSED).encode();
+        byte[] packed = byName.get(key.name());
+        if (packed != null) {
+            UsedKey known = UsedKey.unpack(packed);
+            if (known.deadlineMillis() >= nowMillis) {
+                return known.checksum() == checksum
+                        ? known.outcome()
+                        : Outcome.of(Outcome.Kind.KEY_REUSED).encode();
+            }
+            replaced.add(packed);
+            forget(packed);
         }
-        if (known != null) {
-            remove(known);
-        }
-        if (byName.size() >= key.keysMax()) {
+        if (size() >= key.keysMax()) {
             return Outcome.of(Outcome.Kind.TOO_MANY_KEYS).encode();
         }
-        // The copy keeps a small result from holding on to the large buffer that it is a part of.
-        Bytes outcome = Bytes.wrap(execute.get().toByteArray());
+        Bytes outcome = execute.get();
         UsedKey used = new UsedKey(key.name(), nowMillis + key.lifetimeMillis(), checksum, outcome);
-        load(used);
+        load(used.pack());
         rows.putKey(used);
         return outcome;
     }
 
-    private void remove(UsedKey key) {
-        byName.remove(key.name());
-        byDeadline.remove(key);
-        checkIndex();
-        rows.deleteKey(key.name());
-    }
-
-    private void checkIndex() {
-        Invariant.check(
-                byName.size() == byDeadline.size(),
-                "there are %d idempotency keys, but %d deadlines",
-                byName.size(),
-                byDeadline.size());
+    private void forget(byte[] packed) {
+        Bytes name = UsedKey.nameOf(packed);
+        byName.remove(name);
+        packedBytes -= packed.length;
+        rows.deleteKey(name);
     }
 
     private static int checksum(Bytes command) {

@@ -16,8 +16,8 @@ import java.util.function.LongConsumer;
  * snapshot and the log.
  *
  * <p>Until the first session is opened, the application's state machine sees no difference, and its
- * snapshots are stored unchanged. After that, a snapshot begins with {@link SessionCommand#MARK}
- * and the {@link SessionRows}.
+ * snapshots are stored unchanged. After that, or if it declares a version, a snapshot begins with
+ * {@link SessionCommand#MARK} and the {@link SessionRows}.
  */
 final class MemorySessions implements StateMachine, Deduplicator.State {
 
@@ -38,6 +38,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
         this.state = state;
         this.deduplicator = deduplicator;
         this.marker = marker;
+        deduplicator.context().attach(Map.of());
     }
 
     @Override
@@ -49,7 +50,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     public List<Bytes> apply(List<Decision> decisions) {
         if (SessionCommand.countPlain(decisions) == decisions.size()) {
             deduplicator.onPlainCommands();
-            return state.apply(decisions);
+            return execute(decisions);
         }
         List<Bytes> results = deduplicator.apply(decisions, this);
         lastSessionCommand = decisions.get(decisions.size() - 1).position();
@@ -61,7 +62,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
 
     @Override
     public List<Bytes> execute(List<Decision> decisions) {
-        return state.apply(decisions);
+        return deduplicator.context().execute(decisions, state::apply);
     }
 
     @Override
@@ -77,7 +78,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     @Override
     public StateSnapshot prepareSnapshot() {
         StateSnapshot snapshot = state.prepareSnapshot();
-        return deduplicator.isInUse()
+        return deduplicator.isInUse() || deduplicator.context().own().isDeclared()
                 ? new WithRows(
                         Math.max(lastSessionCommand, snapshot.position()),
                         deduplicator.captureRows(),
@@ -88,11 +89,13 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     @Override
     public void restore(long position, InputStream in) throws IOException {
         SnapshotWithRows snapshot = SnapshotWithRows.open(in);
-        if (!snapshot.rows().isEmpty()) {
+        ReplicatedContext context = deduplicator.context();
+        context.own().checkReads(snapshot.rows());
+        if (snapshot.hasSessions()) {
             marker.accept(position);
         }
-        state.restore(position, snapshot.state());
-        deduplicator.load(snapshot.rows());
+        context.restore(snapshot::rows, () -> state.restore(position, snapshot.state()));
+        deduplicator.load(snapshot.rows(), snapshot.packedKeys());
         deduplicator.onPlainCommands();
         lastSessionCommand = 0;
     }

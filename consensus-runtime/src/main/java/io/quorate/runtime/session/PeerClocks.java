@@ -13,6 +13,7 @@ import io.quorate.runtime.support.Fields;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,7 @@ final class PeerClocks {
     private final SubmitLink link;
     private final ClockReadings readings;
     private final GroupTime time;
+    private final Announcements announcements;
 
     /**
      * For this node and each peer that has answered: whether its state machine would lose the
@@ -61,6 +63,7 @@ final class PeerClocks {
             EngineContext context,
             SubmitLink link,
             ClockReadings readings,
+            Announcements announcements,
             LongSupplier applied,
             boolean ownStateLacksRows,
             BooleanSupplier hasAppliedBlank) {
@@ -69,6 +72,7 @@ final class PeerClocks {
         this.context = context;
         this.link = link;
         this.readings = readings;
+        this.announcements = announcements;
         this.time = new GroupTime(readings, applied);
     }
 
@@ -77,13 +81,23 @@ final class PeerClocks {
      * those of former members.
      */
     void poll(Membership members, long nowNanos) {
+        poll(members, nowNanos, REFRESH_NANOS);
+    }
+
+    /** Requests a reading, and so an announcement, from each member that was not just asked. */
+    void ask(Membership members, long nowNanos) {
+        poll(members, nowNanos, RETRY_NANOS);
+    }
+
+    private void poll(Membership members, long nowNanos, long refreshNanos) {
         if (askedNanos.keySet().removeIf(peer -> !members.contains(peer))) {
             readings.retain(members.members().stream().map(Member::id).toList());
+            announcements.retain(members);
         }
         for (Member member : members.members()) {
             NodeId peer = member.id();
             Long asked = askedNanos.get(peer);
-            long interval = hasAnswered(peer) ? REFRESH_NANOS : RETRY_NANOS;
+            long interval = hasAnswered(peer) ? refreshNanos : RETRY_NANOS;
             if (!peer.equals(context.self()) && (asked == null || nowNanos - asked >= interval)) {
                 askedNanos.put(peer, nowNanos);
                 send(peer, SubmitLink.Kind.CLOCK_REQUEST);
@@ -98,6 +112,7 @@ final class PeerClocks {
                             out.writeLong(readings.ownMillis());
                             out.writeBoolean(lacksRows(context.self()));
                             out.writeBoolean(wasBlankDecided());
+                            announcements.writeOwn(out);
                         });
         link.send(peer, kind, Run.of(0, 0, reading));
     }
@@ -109,6 +124,7 @@ final class PeerClocks {
         if (in.get() != 0) {
             hasPeerSeenBlank = true;
         }
+        announcements.read(peer, in);
         if (isRequest) {
             send(peer, SubmitLink.Kind.CLOCK);
         }
@@ -127,6 +143,27 @@ final class PeerClocks {
         return leadsAlone(status, nowNanos)
                 ? OptionalLong.of(time.continued())
                 : OptionalLong.empty();
+    }
+
+    /** The {@link #timestamp}, with the {@linkplain #possibleJumpMillis jump} that may follow. */
+    Optional<ContextCommand.Stamp> stamp(EngineStatus status, long nowNanos) {
+        OptionalLong timestamp = timestamp(status, nowNanos);
+        if (timestamp.isEmpty()) {
+            return Optional.empty();
+        }
+        long millis = timestamp.getAsLong();
+        return Optional.of(
+                new ContextCommand.Stamp(
+                        millis, millis + possibleJumpMillis(status.membership(), millis)));
+    }
+
+    /** The group's time as far as this node can tell alone. Not for commands. */
+    long guess() {
+        return Math.max(readings.ownMillis(), time.continued());
+    }
+
+    Announcements announcements() {
+        return announcements;
     }
 
     /**

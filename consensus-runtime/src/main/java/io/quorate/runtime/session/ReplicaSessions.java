@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.EngineContext;
+import io.quorate.api.MemberVersions;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
@@ -30,12 +31,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
-    /** The engine, and the parts that can be created only once the engine exists. */
+    /** The parts that can be created only once the engine exists. */
     private record Running(
-            ConsensusEngine engine,
             SessionProposer proposer,
             Submitter submitter,
-            ReadRetries reads) {}
+            ReadRetries reads,
+            Versioning versioning) {}
 
     private final EngineContext context;
     private final SubmitLimits limits;
@@ -78,12 +79,24 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         this.lanes = lanes;
         this.link = new SubmitLink(context);
         PositionMarker firstBlank = PositionMarker.firstBlank(context);
-        this.deduplicator = new Deduplicator(rows, this::onApplied, firstBlank::set);
+        this.deduplicator = new Deduplicator(state, rows, this::onApplied, firstBlank::set);
+        StateVersion version = deduplicator.context().own();
+        if (lacksRows && version.isDeclared()) {
+            throw new ConsensusError.Invalid(
+                            "a state machine that declares a version must start empty, or be a DurableStateMachine; this one starts at position "
+                                    + applied)
+                    .asException();
+        }
         this.clocks =
                 new PeerClocks(
                         context,
                         link,
                         new ClockReadings(wallMillis, lanes::nanoTime),
+                        new Announcements(
+                                context.self(),
+                                version.number(),
+                                IdempotencyKeys.spareBytes(),
+                                lanes::nanoTime),
                         deduplicator::timeMillis,
                         lacksRows,
                         firstBlank::isSet);
@@ -110,7 +123,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         return wrap(
                 state,
                 rows,
-                new Deduplicator(rows, (session, sequence, outcome) -> {}, position -> {}),
+                new Deduplicator(state, rows, (session, sequence, outcome) -> {}, position -> {}),
                 position -> {});
     }
 
@@ -128,13 +141,29 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public void start(ConsensusEngine engine) {
+        ReadRetries reads =
+                new ReadRetries(
+                        engine,
+                        lanes,
+                        limits.timeout(),
+                        context.limits().pendingReadsMax(),
+                        context.host().isPresent());
+        Versioning versioning =
+                new Versioning(
+                        engine,
+                        deduplicator,
+                        clocks,
+                        reads,
+                        lanes,
+                        limits.timeout(),
+                        context.limits());
         SessionProposer proposer =
-                new SessionProposer(engine, deduplicator, clocks, lanes::nanoTime);
+                new SessionProposer(
+                        engine, deduplicator, clocks, versioning.stamper(), lanes::nanoTime);
         Route route = new Route(context.self(), engine, link, clocks, proposer);
 
         running =
                 new Running(
-                        engine,
                         proposer,
                         new Submitter(
                                 route,
@@ -143,13 +172,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                 limits.timeout(),
                                 context.seed(),
                                 NodeBudget.of(context).requests().open()),
-                        new ReadRetries(
-                                engine,
-                                lanes,
-                                limits.timeout(),
-                                context.limits().pendingReadsMax(),
-                                context.host().isPresent()));
+                        reads,
+                        versioning);
         link.listen(this::onRun);
+        versioning.start();
     }
 
     private Running running() {
@@ -166,9 +192,11 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                     outcomes -> link.send(from, SubmitLink.Kind.OUTCOME, outcomes));
             case OUTCOME -> running().submitter.onOutcomes(run);
             case CLOCK_REQUEST, CLOCK -> {
+                boolean isRequest = kind == SubmitLink.Kind.CLOCK_REQUEST;
                 for (Bytes reading : run.bodies()) {
-                    clocks.onReading(from, reading, kind == SubmitLink.Kind.CLOCK_REQUEST);
+                    clocks.onReading(from, reading, isRequest);
                 }
+                running().versioning.onReading(isRequest);
             }
         }
     }
@@ -194,11 +222,13 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         ? null
                         : new SessionCommand.Key(
                                 limits.keyLifetime().toMillis(),
-                                limits.keysMax(),
+                                deduplicator
+                                        .keys()
+                                        .countMax(limits, clocks.announcements().keyBytesMin()),
                                 Bytes.utf8(name));
         ConsensusError problem = problemOf(key, command);
         return problem == null
-                ? running().submitter.submit(key, command)
+                ? running().versioning.submit(key, command, running().submitter)
                 : CompletableFuture.failedFuture(problem.asException());
     }
 
@@ -215,7 +245,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                             + " bytes, not "
                             + key.name().size());
         }
-        int bytesMax = context.limits().commandBytesMax() - SessionCommand.Call.overhead(key);
+        int bytesMax = running().versioning.commandBytesMax() - SessionCommand.Call.overhead(key);
         return command.size() > bytesMax
                 ? new ConsensusError.TooLarge("a submitted command", command.size(), bytesMax)
                 : null;
@@ -230,7 +260,12 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                         "commands that begin with "
                                                 + SessionCommand.MARK.toHex()
                                                 + " are reserved for sessions")))
-                : running().engine.propose(command);
+                : running().versioning.propose(command);
+    }
+
+    /** The versions of the members' state machines. */
+    public MemberVersions versions() {
+        return running().versioning.versions();
     }
 
     @Override
@@ -273,6 +308,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private void refuseAll(ConsensusError error) {
         running().submitter.fail(error);
         running().reads.fail(error);
+        running().versioning.fail(error);
     }
 
     @Override

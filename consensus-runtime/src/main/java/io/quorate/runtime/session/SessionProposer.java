@@ -33,17 +33,20 @@ final class SessionProposer {
     private final Deduplicator deduplicator;
 
     private final PeerClocks clocks;
+    private final Stamper stamper;
     private final LongSupplier nanoTime;
 
     SessionProposer(
             ConsensusEngine engine,
             Deduplicator deduplicator,
             PeerClocks clocks,
+            Stamper stamper,
             LongSupplier nanoTime) {
 
         this.engine = engine;
         this.deduplicator = deduplicator;
         this.clocks = clocks;
+        this.stamper = stamper;
         this.nanoTime = nanoTime;
     }
 
@@ -67,7 +70,7 @@ final class SessionProposer {
 
     private CompletionStage<List<ProposalResult>> propose(List<Bytes> commands, boolean needsRows) {
         if (isChecked(needsRows)) {
-            return engine.proposeAll(commands);
+            return proposeChecked(commands, needsRows);
         }
         // A linearizable read brings the local state up to date. That state then shows whether the
         // group has already opened a session, or applied commands that were proposed without one.
@@ -83,8 +86,13 @@ final class SessionProposer {
                                             Collections.nCopies(
                                                     commands.size(),
                                                     new ProposalResult.Refused(obstacle.get())))
-                                    : engine.proposeAll(commands);
+                                    : proposeChecked(commands, needsRows);
                         });
+    }
+
+    private CompletionStage<List<ProposalResult>> proposeChecked(
+            List<Bytes> commands, boolean needsRows) {
+        return needsRows ? stamper.proposeAll(commands) : engine.proposeAll(commands);
     }
 
     /**

@@ -7,10 +7,11 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
- * The stored form of sessions and idempotency keys, and the rows that have changed since the last
- * commit. The first byte of a row's key is its kind.
+ * The stored form of sessions, idempotency keys, timers and versions, and the rows that have
+ * changed since the last commit. The first byte of a row's key is its kind.
  */
 final class SessionRows implements SessionTable.Changes {
 
@@ -31,10 +32,23 @@ final class SessionRows implements SessionTable.Changes {
     /** The kind of a row that holds an idempotency key, keyed by its name. */
     static final byte KEY = 'k';
 
+    /** The kind of a row that holds a timer, keyed by its name. */
+    static final byte TIMER = 'a';
+
     static final Bytes TIME_KEY = Bytes.wrap(new byte[] {TIME});
 
+    /** The key of the {@link VersionTable}. */
+    static final Bytes VERSIONS_KEY = Bytes.wrap(new byte[] {'v'});
+
+    /** The key of the {@link StateVersion}. Builds without versions ignore this row. */
+    static final Bytes WRITER_KEY = Bytes.wrap(new byte[] {'w'});
+
     private static final Bytes KEY_PREFIX = Bytes.wrap(new byte[] {KEY});
+    private static final Bytes TIMER_PREFIX = Bytes.wrap(new byte[] {TIMER});
     private static final byte VERSION = 1;
+
+    /** The format of rows that a build without versions must refuse, since it would drop some. */
+    private static final byte VERSION_WITH_CONTEXT = 2;
 
     /**
      * Whether changed rows are tracked. False for an in-memory state machine, whose rows are
@@ -66,13 +80,47 @@ final class SessionRows implements SessionTable.Changes {
         return key.asByteBuffer().getLong(1 + index * Long.BYTES);
     }
 
-    static Bytes encodeTime(long millis) {
-        return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES).put(VERSION).putLong(millis).array());
+    static Map.Entry<Bytes, Bytes> rowOf(TimerTable.Timer timer) {
+        return Map.entry(TIMER_PREFIX.concat(timer.name()), timer.encode());
+    }
+
+    static Map.Entry<Bytes, Bytes> rowOf(UsedKey key) {
+        return Map.entry(keyKey(key.name()), key.encode());
+    }
+
+    /** The packed key in a row of the kind {@link #KEY}. */
+    static byte[] packedKeyOf(Bytes key, Bytes value) {
+        return UsedKey.decode(key.slice(1, key.size()), value).pack();
+    }
+
+    /** Visits the rows of one kind. */
+    static void forEach(Map<Bytes, Bytes> stored, byte kind, BiConsumer<Bytes, Bytes> visitor) {
+        stored.forEach(
+                (key, value) -> {
+                    if (key.get(0) == kind) {
+                        visitor.accept(key, value);
+                    }
+                });
+    }
+
+    /** The group's time in stored rows; 0 if it has none. */
+    static long timeOf(Map<Bytes, Bytes> stored) {
+        Bytes time = stored.get(TIME_KEY);
+        return time == null ? 0 : decodeTime(time);
+    }
+
+    static Bytes encodeTime(long millis, boolean needsContext) {
+        ByteBuffer out = ByteBuffer.allocate(1 + Long.BYTES);
+        out.put(needsContext ? VERSION_WITH_CONTEXT : VERSION);
+        return Bytes.wrap(out.putLong(millis).array());
     }
 
     static long decodeTime(Bytes value) {
-        if (value.get(0) != VERSION) {
-            throw new ConsensusError.Mismatch("format of sessions", "" + VERSION, "" + value.get(0))
+        if (value.get(0) != VERSION && value.get(0) != VERSION_WITH_CONTEXT) {
+            throw new ConsensusError.Mismatch(
+                            "format of sessions",
+                            VERSION + " or " + VERSION_WITH_CONTEXT,
+                            "" + value.get(0))
                     .asException();
         }
         return value.asByteBuffer().getLong(1);
@@ -85,9 +133,28 @@ final class SessionRows implements SessionTable.Changes {
         return taken;
     }
 
-    void putTime(long millis) {
+    void putTime(long millis, boolean needsContext) {
         if (tracksChanges) {
-            changed.put(TIME_KEY, Optional.of(encodeTime(millis)));
+            changed.put(TIME_KEY, Optional.of(encodeTime(millis, needsContext)));
+        }
+    }
+
+    void putVersions(VersionTable versions, long timeMillis) {
+        putTime(timeMillis, true);
+        if (tracksChanges) {
+            changed.put(VERSIONS_KEY, Optional.of(versions.encode()));
+        }
+    }
+
+    void putTimer(TimerTable.Timer timer) {
+        if (tracksChanges) {
+            changed.put(TIMER_PREFIX.concat(timer.name()), Optional.of(timer.encode()));
+        }
+    }
+
+    void deleteTimer(Bytes name) {
+        if (tracksChanges) {
+            changed.put(TIMER_PREFIX.concat(name), Optional.empty());
         }
     }
 

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,10 +18,11 @@ import java.util.Map;
  * application's state. If its state machine kept sessions in memory, {@link SessionCommand#MARK}
  * and the {@link SessionRows} precede the application's bytes.
  *
- * @param rows the rows of the sessions; empty if the snapshot has none
+ * @param rows the rows, except those of idempotency keys; empty if the snapshot has none
+ * @param packedKeys the idempotency keys, which as rows would take several times the memory
  * @param state the application's bytes
  */
-record SnapshotWithRows(Map<Bytes, Bytes> rows, InputStream state) {
+record SnapshotWithRows(Map<Bytes, Bytes> rows, List<byte[]> packedKeys, InputStream state) {
 
     private static final int END_OF_ROWS = -1;
 
@@ -34,23 +37,36 @@ record SnapshotWithRows(Map<Bytes, Bytes> rows, InputStream state) {
         out.writeInt(END_OF_ROWS);
     }
 
+    /**
+     * Whether the state depends on the rows, which may also just name the version that wrote it.
+     */
+    boolean hasSessions() {
+        return SessionRows.timeOf(rows) != 0;
+    }
+
     static SnapshotWithRows open(InputStream snapshot) throws IOException {
         PushbackInputStream in = new PushbackInputStream(snapshot, SessionCommand.MARK.size());
         byte[] prefix = in.readNBytes(SessionCommand.MARK.size());
         if (SessionCommand.isMarked(Bytes.wrap(prefix))) {
-            return new SnapshotWithRows(readRows(new DataInputStream(in)), in);
+            return readRows(new DataInputStream(in));
         }
         in.unread(prefix);
-        return new SnapshotWithRows(Map.of(), in);
+        return new SnapshotWithRows(Map.of(), List.of(), in);
     }
 
-    private static Map<Bytes, Bytes> readRows(DataInputStream in) throws IOException {
+    private static SnapshotWithRows readRows(DataInputStream in) throws IOException {
         Map<Bytes, Bytes> rows = new HashMap<>();
+        List<byte[]> packedKeys = new ArrayList<>();
         for (int keySize = in.readInt(); keySize != END_OF_ROWS; keySize = in.readInt()) {
             Bytes key = read(in, keySize);
-            rows.put(key, read(in, in.readInt()));
+            Bytes value = read(in, in.readInt());
+            if (key.get(0) == SessionRows.KEY) {
+                packedKeys.add(SessionRows.packedKeyOf(key, value));
+            } else {
+                rows.put(key, value);
+            }
         }
-        return rows;
+        return new SnapshotWithRows(rows, packedKeys, in);
     }
 
     private static Bytes read(DataInputStream in, int size) throws IOException {

@@ -12,11 +12,13 @@ final class Submission {
 
     private final SessionCommand.@Nullable Key key;
     private final Bytes command;
+    private final int requiredVersion;
     private final CompletableFuture<Bytes> result = new CompletableFuture<>();
     private long deadlineNanos;
     private RetryTimer retry = RetryTimer.UNSENT;
 
-    Submission(SessionCommand.@Nullable Key key, Bytes command) {
+    Submission(SessionCommand.@Nullable Key key, Bytes command, int requiredVersion) {
+        this.requiredVersion = requiredVersion;
         this.key = key;
         this.command = command;
     }
@@ -27,6 +29,10 @@ final class Submission {
 
     Bytes command() {
         return command;
+    }
+
+    int requiredVersion() {
+        return requiredVersion;
     }
 
     CompletableFuture<Bytes> result() {

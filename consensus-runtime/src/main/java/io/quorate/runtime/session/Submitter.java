@@ -114,13 +114,14 @@ final class Submitter {
         this.openRequest = boot;
     }
 
-    CompletionStage<Bytes> submit(SessionCommand.@Nullable Key key, Bytes command) {
-        Submission submission = new Submission(key, command);
+    CompletionStage<Bytes> submit(Submission submission) {
+        Bytes command = submission.command();
         Runnable next;
         synchronized (this) {
             ConsensusError error = admit(command);
             if (error != null) {
-                return CompletableFuture.failedFuture(error.asException());
+                submission.fail(error);
+                return submission.result();
             }
             pending++;
             pendingBytes += command.size();

@@ -89,14 +89,16 @@ class SessionFormatsTest {
             assertThat(SessionRows.number(SessionRows.sessionKey(id), 0)).isEqualTo(id);
             assertThat(SessionRows.number(SessionRows.outcomeKey(id, number), 0)).isEqualTo(id);
             assertThat(SessionRows.number(SessionRows.outcomeKey(id, number), 1)).isEqualTo(number);
-            assertThat(SessionRows.decodeTime(SessionRows.encodeTime(number))).isEqualTo(number);
+            assertThat(SessionRows.decodeTime(SessionRows.encodeTime(number, i % 2 == 0)))
+                    .isEqualTo(number);
             assertThat(UsedKey.decode(key.name(), key.encode())).isEqualTo(key);
+            assertThat(UsedKey.unpack(key.pack())).isEqualTo(key);
         }
     }
 
     @Test
     void rowsOfAnotherVersionAreRefused() {
-        byte[] time = SessionRows.encodeTime(1).toByteArray();
+        byte[] time = SessionRows.encodeTime(1, true).toByteArray();
         time[0]++;
 
         assertThatThrownBy(() -> SessionRows.decodeTime(Bytes.wrap(time)))

@@ -1,0 +1,80 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/**
+ * What the peers have said about themselves since this replica started. It follows each clock
+ * reading, where an older build ignores it and sends none. Thread-safe.
+ */
+final class Announcements {
+
+    /**
+     * @param version that of its state machine; 0 if it declares none
+     * @param keyBytes the heap that it can spare for idempotency keys
+     */
+    private record Heard(int version, long keyBytes, long atNanos) {}
+
+    private final NodeId self;
+    private final int ownVersion;
+    private final long ownKeyBytes;
+    private final LongSupplier nanoTime;
+    private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
+    private volatile long keyBytesMin;
+
+    Announcements(NodeId self, int ownVersion, long ownKeyBytes, LongSupplier nanoTime) {
+        this.self = self;
+        this.ownVersion = ownVersion;
+        this.ownKeyBytes = ownKeyBytes;
+        this.nanoTime = nanoTime;
+        this.keyBytesMin = ownKeyBytes;
+    }
+
+    void writeOwn(DataOutputStream out) throws IOException {
+        out.writeInt(ownVersion);
+        out.writeLong(ownKeyBytes);
+    }
+
+    synchronized void read(NodeId peer, ByteBuffer in) {
+        long now = nanoTime.getAsLong();
+        heard.put(
+                peer,
+                in.hasRemaining()
+                        ? new Heard(in.getInt(), in.getLong(), now)
+                        : new Heard(0, 0, now));
+        updateKeyBytes();
+    }
+
+    /** Forgets former members. */
+    synchronized void retain(Membership members) {
+        heard.keySet().removeIf(peer -> !members.contains(peer));
+        updateKeyBytes();
+    }
+
+    private void updateKeyBytes() {
+        keyBytesMin = heard.values().stream().map(Heard::keyBytes).reduce(ownKeyBytes, Math::min);
+    }
+
+    /** The heap that each known member can spare for idempotency keys. */
+    long keyBytesMin() {
+        return keyBytesMin;
+    }
+
+    /** A node's version, if it is this node, or was heard within the given time. */
+    OptionalInt versionOf(NodeId node, long withinNanos) {
+        if (node.equals(self)) {
+            return OptionalInt.of(ownVersion);
+        }
+        Heard last = heard.get(node);
+        return last != null && nanoTime.getAsLong() - last.atNanos <= withinNanos
+                ? OptionalInt.of(last.version)
+                : OptionalInt.empty();
+    }
+}

@@ -1,0 +1,315 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Decision;
+import io.quorate.api.GroupContext;
+import io.quorate.api.StateMachine;
+import io.quorate.api.VersionedStateMachine;
+import io.quorate.runtime.session.TimerTable.Timer;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The timers and versions of a group, and the {@link GroupContext} through which its state machine
+ * uses them.
+ *
+ * <p>Invariant: they depend on the applied commands alone. Only the apply thread changes them.
+ */
+final class ReplicatedContext implements GroupContext {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedContext.class);
+
+    /** Times and delays are capped at this, so that their sums cannot overflow. */
+    private static final long MILLIS_MAX = 1L << 60;
+
+    /** Is notified of changes, on the apply thread. */
+    interface Listener {
+        default void onVersions() {}
+
+        default void onFirstDue() {}
+    }
+
+    /** The call that restores the application's state. */
+    interface Restore {
+        void run() throws IOException;
+    }
+
+    private final StateMachine state;
+    private final StateVersion own;
+    private final SessionRows rows;
+    private final LongSupplier timeMillis;
+    private final TimerTable timers;
+    private volatile Listener listener = new Listener() {};
+    private volatile VersionTable versions = VersionTable.NONE;
+    private volatile long firstDueMillis = TimerTable.NEVER;
+
+    /** The thread that is in the state machine with a command or a timer. */
+    private @Nullable Thread applying;
+
+    private long position;
+
+    /** See {@link ContextCommand.Stamp#latestMillis}; 0 for a command without a stamp. */
+    private long latestMillis;
+
+    /** Returns the rows of the state that is being loaded; null at other times. */
+    private volatile @Nullable Supplier<Map<Bytes, Bytes>> loading;
+
+    private boolean hasWarned;
+
+    ReplicatedContext(StateMachine state, SessionRows rows, LongSupplier timeMillis) {
+        this.state = state;
+        this.own = StateVersion.of(state);
+        this.rows = rows;
+        this.timeMillis = timeMillis;
+        this.timers = new TimerTable(rows);
+    }
+
+    // ---- for any thread ----
+
+    StateVersion own() {
+        return own;
+    }
+
+    VersionTable versions() {
+        return versions;
+    }
+
+    long firstDueMillis() {
+        return firstDueMillis;
+    }
+
+    void setListener(Listener listener) {
+        this.listener = listener;
+    }
+
+    /**
+     * The version that a command requires; 0 if none.
+     *
+     * @throws ConsensusException if the state machine cannot tell
+     */
+    int requiredBy(Bytes command) {
+        if (!own.isDeclared()) {
+            return 0;
+        }
+        try {
+            return Math.max(0, ((VersionedStateMachine) state).requiredVersionOf(command));
+        } catch (RuntimeException e) {
+            throw new ConsensusException(
+                    new ConsensusError.Invalid(
+                            "the state machine cannot tell which version the command requires: "
+                                    + e),
+                    e);
+        }
+    }
+
+    // ---- applying ----
+
+    /** Lets {@code machine} execute decisions: one by one if it has a context, else as a batch. */
+    List<Bytes> execute(List<Decision> decisions, Function<List<Decision>, List<Bytes>> machine) {
+        if (!own.isDeclared()) {
+            return machine.apply(decisions);
+        }
+        List<Bytes> results = new ArrayList<>(decisions.size());
+        for (Decision decision : decisions) {
+            enter(decision.position(), () -> results.addAll(machine.apply(List.of(decision))));
+        }
+        return results;
+    }
+
+    private void enter(long at, Runnable call) {
+        position = at;
+        applying = Thread.currentThread();
+        try {
+            call.run();
+        } finally {
+            applying = null;
+        }
+        publishFirstDue();
+    }
+
+    private void publishFirstDue() {
+        if (firstDueMillis != timers.firstDueMillis()) {
+            firstDueMillis = timers.firstDueMillis();
+            listener.onFirstDue();
+        }
+    }
+
+    void setLatestMillis(long millis) {
+        latestMillis = Math.min(millis, MILLIS_MAX);
+    }
+
+    void announce(ContextCommand.Announce announce) {
+        store(versions.with(announce.versions()));
+    }
+
+    /** Puts a version into use, or stops the replica if its state machine is older. */
+    void require(int version, long at) {
+        if (version > versions.inUse()) {
+            own.require(version, "the command at position " + at);
+            store(versions.using(version));
+        }
+    }
+
+    private void store(VersionTable next) {
+        versions = next;
+        rows.putVersions(next, timeMillis.getAsLong());
+        listener.onVersions();
+    }
+
+    /** Fires timers that are due. One may set or cancel another, so they are taken one by one. */
+    void fire(int countMax, long at) {
+        require(1, at);
+        long now = timeMillis.getAsLong();
+        for (int i = 0; i < countMax && timers.firstDueMillis() <= now; i++) {
+            Bytes name = timers.takeFirst(now);
+            if (name != null) {
+                enter(at, () -> ((VersionedStateMachine) state).applyGroupTimer(name.toUtf8()));
+            }
+        }
+        publishFirstDue();
+    }
+
+    // ---- snapshots ----
+
+    /**
+     * Gives the state machine its context, if it declares a version.
+     *
+     * @param stored the rows of the state that it starts with
+     */
+    void attach(Map<Bytes, Bytes> stored) {
+        if (state instanceof VersionedStateMachine versioned && own.isDeclared()) {
+            loading = () -> stored;
+            versioned.attachGroupContext(this);
+            loading = null;
+        }
+    }
+
+    /**
+     * Restores the application's state, which may ask for the versions in {@code stored} meanwhile.
+     */
+    void restore(Supplier<Map<Bytes, Bytes>> stored, Restore restore) throws IOException {
+        loading = stored;
+        try {
+            restore.run();
+        } finally {
+            loading = null;
+        }
+    }
+
+    /** Captures the rows for a snapshot. Another thread may read the result later. */
+    Supplier<Stream<Map.Entry<Bytes, Bytes>>> captureRows() {
+        List<Map.Entry<Bytes, Bytes>> captured = new ArrayList<>();
+        own.encode().ifPresent(row -> captured.add(Map.entry(SessionRows.WRITER_KEY, row)));
+        if (versions.hasBegun()) {
+            captured.add(Map.entry(SessionRows.VERSIONS_KEY, versions.encode()));
+        }
+        List<Timer> pending = timers.copy();
+        return () -> Stream.concat(captured.stream(), pending.stream().map(SessionRows::rowOf));
+    }
+
+    /** Replaces the timers and versions with stored ones. */
+    void load(Map<Bytes, Bytes> stored) {
+        versions = VersionTable.of(stored);
+        timers.load(stored);
+        publishFirstDue();
+        listener.onVersions();
+    }
+
+    // ---- for the state machine ----
+
+    private void checkApplying() {
+        if (!Thread.currentThread().equals(applying)) {
+            throw new IllegalStateException(
+                    "timers and the position exist only while a command or a timer is applied");
+        }
+    }
+
+    @Override
+    public long position() {
+        checkApplying();
+        return position;
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.ofEpochMilli(timeMillis.getAsLong());
+    }
+
+    @Override
+    public boolean setTimer(String name, Duration delay) {
+        long now = timeMillis.getAsLong();
+        return set(Timer.after(Bytes.utf8(name), position(), millisOf(delay), now, latestMillis));
+    }
+
+    @Override
+    public boolean setTimer(String name, Instant due) {
+        Duration sinceEpoch = Duration.ofSeconds(due.getEpochSecond(), due.getNano());
+        return set(Timer.at(Bytes.utf8(name), position(), millisOf(sinceEpoch)));
+    }
+
+    /** Rounds up, so that no timer fires early. */
+    private static long millisOf(Duration duration) {
+        if (duration.isNegative()) {
+            return 0;
+        }
+        return duration.compareTo(Duration.ofMillis(MILLIS_MAX)) >= 0
+                ? MILLIS_MAX
+                : duration.plusMillis(1).minusNanos(1).toMillis();
+    }
+
+    /** A member without a version sets no timer, so until all have one, none may. */
+    private boolean set(Timer timer) {
+        if (versions.hasBegun()) {
+            timers.set(timer);
+        } else if (!hasWarned) {
+            hasWarned = true;
+            LOG.warn(
+                    "the timer '{}' of position {} is not set, nor is any other until every member has declared a version; let commands that set timers require one",
+                    timer.name().toUtf8(),
+                    position);
+        }
+        return versions.hasBegun();
+    }
+
+    @Override
+    public boolean cancelTimer(String name) {
+        checkApplying();
+        return timers.cancel(Bytes.utf8(name));
+    }
+
+    @Override
+    public Optional<Instant> timer(String name) {
+        checkApplying();
+        return Optional.ofNullable(timers.get(Bytes.utf8(name)))
+                .map(timer -> Instant.ofEpochMilli(timer.dueAsSeenAt(timeMillis.getAsLong())));
+    }
+
+    @Override
+    public int versionInUse() {
+        Supplier<Map<Bytes, Bytes>> stored = loading;
+        return (stored == null ? versions : VersionTable.of(stored.get())).inUse();
+    }
+
+    @Override
+    public int snapshotVersion() {
+        Supplier<Map<Bytes, Bytes>> stored = loading;
+        if (stored == null) {
+            throw new IllegalStateException("no snapshot is being loaded");
+        }
+        return StateVersion.of(stored.get()).number();
+    }
+}

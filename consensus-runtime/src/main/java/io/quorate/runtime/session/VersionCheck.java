@@ -1,0 +1,123 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Checks that all members have a version, before a command puts it into use. The check precedes the
+ * command's first attempt, so a refusal proves that the command has no effect. Thread-safe.
+ */
+final class VersionCheck {
+
+    /** How long a silent member is waited for, since it may be starting. */
+    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final ConsensusEngine engine;
+    private final ReplicatedContext context;
+    private final PeerClocks clocks;
+    private final ReadRetries reads;
+    private final Waits waits;
+    private final Duration timeout;
+    private final LongSupplier nanoTime;
+
+    VersionCheck(
+            ConsensusEngine engine,
+            ReplicatedContext context,
+            PeerClocks clocks,
+            ReadRetries reads,
+            Waits waits,
+            Duration timeout,
+            LongSupplier nanoTime) {
+        this.engine = engine;
+        this.context = context;
+        this.clocks = clocks;
+        this.reads = reads;
+        this.waits = waits;
+        this.timeout = timeout;
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * Whether a version needs no check. A member that lacks a version in use stops anyway, so
+     * refusing further commands would help nobody.
+     */
+    boolean isInUse(int version) {
+        return version <= context.versions().inUse();
+    }
+
+    /** Completes when a command may require the version, or with a {@link ConsensusException}. */
+    CompletionStage<?> await(int version) {
+        return reads.read(ReadMode.LINEARIZABLE)
+                .thenCompose(
+                        read ->
+                                read instanceof ReadResult.Refused refused
+                                                && !(refused.error()
+                                                        instanceof ConsensusError.Unsupported)
+                                        ? CompletableFuture.failedStage(
+                                                refused.error().asException())
+                                        : waits.until(waited -> check(version, waited)));
+    }
+
+    /** Asks the members again, since the table does not show a rollback at once. */
+    private Optional<Boolean> check(int version, long waitedNanos) {
+        if (isInUse(version)) {
+            return Optional.of(true);
+        }
+        Membership membership = engine.status().membership();
+        clocks.ask(membership, nanoTime.getAsLong());
+        List<NodeId> members = membership.members().stream().map(Member::id).toList();
+        VersionTable table = context.versions();
+        if (waitedNanos < Math.min(ANSWER_NANOS, timeout.toNanos())
+                && members.stream().anyMatch(member -> isAwaited(member, version, waitedNanos))) {
+            return Optional.empty();
+        }
+        List<NodeId> lacking =
+                members.stream()
+                        .filter(
+                                id ->
+                                        answerOf(id, waitedNanos).orElse(table.versionOf(id))
+                                                < version)
+                        .toList();
+        if (!lacking.isEmpty()) {
+            throw new ConsensusError.Invalid(
+                            "the command requires version "
+                                    + version
+                                    + ", which these nodes lack: "
+                                    + lacking)
+                    .asException();
+        }
+        if (members.stream().allMatch(member -> table.versionOf(member) >= version)) {
+            return Optional.of(true);
+        }
+        if (waitedNanos >= timeout.toNanos()) {
+            throw new ConsensusException(
+                    new ConsensusError.Timeout(timeout),
+                    new IllegalStateException("the leader has not recorded the members' versions"));
+        }
+        return Optional.empty();
+    }
+
+    private boolean isAwaited(NodeId member, int version, long waitedNanos) {
+        return answerOf(member, waitedNanos).isEmpty()
+                && (context.versions().versionOf(member) < version
+                        || clocks.connected().contains(member));
+    }
+
+    private OptionalInt answerOf(NodeId member, long waitedNanos) {
+        return clocks.announcements().versionOf(member, waitedNanos);
+    }
+}

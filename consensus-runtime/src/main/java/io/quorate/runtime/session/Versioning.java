@@ -1,0 +1,162 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.EngineLimits;
+import io.quorate.api.MemberVersions;
+import io.quorate.api.ProposalResult;
+import io.quorate.runtime.host.Lanes;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a running replica does for a state machine with a version: it announces the version, guards
+ * and stamps commands, and fires timers. If no member declares one, none of this sends or writes
+ * anything. Thread-safe.
+ */
+final class Versioning implements ReplicatedContext.Listener {
+
+    private final ConsensusEngine engine;
+    private final ReplicatedContext context;
+    private final Waits waits;
+    private final VersionExchange exchange;
+    private final VersionCheck check;
+    private final Stamper stamper;
+    private final TimerWatch timers;
+    private final int commandBytesMax;
+
+    Versioning(
+            ConsensusEngine engine,
+            Deduplicator deduplicator,
+            PeerClocks clocks,
+            ReadRetries reads,
+            Lanes lanes,
+            Duration timeout,
+            EngineLimits limits) {
+        this.engine = engine;
+        this.context = deduplicator.context();
+        this.waits = new Waits(lanes, limits.pendingProposalsMax());
+        this.exchange = new VersionExchange(engine, context, clocks, lanes);
+        this.check =
+                new VersionCheck(engine, context, clocks, reads, waits, timeout, lanes::nanoTime);
+        this.stamper = new Stamper(engine, deduplicator, clocks, exchange, waits, lanes::nanoTime);
+        this.timers = new TimerWatch(engine, context, clocks, lanes);
+        this.commandBytesMax =
+                limits.commandBytesMax()
+                        - (context.own().isDeclared() ? ContextCommand.OVERHEAD_BYTES_MAX : 0);
+    }
+
+    void start() {
+        context.setListener(this);
+        engine.addListener(
+                event -> {
+                    if (event.kind() == EngineEvent.Kind.LEADER_CHANGED
+                            || event.kind() == EngineEvent.Kind.ROLE_CHANGED
+                            || event.kind() == EngineEvent.Kind.MEMBERSHIP_CHANGED) {
+                        onGroupChanged();
+                    }
+                });
+        onGroupChanged();
+    }
+
+    private void onGroupChanged() {
+        exchange.onGroupChanged();
+        timers.onGroupChanged();
+    }
+
+    @Override
+    public void onVersions() {
+        exchange.onTableChanged();
+    }
+
+    @Override
+    public void onFirstDue() {
+        timers.onFirstDue();
+    }
+
+    /** Called when a peer has sent its clock and its announcement. */
+    void onReading(boolean isRequest) {
+        exchange.onHeard(isRequest);
+        timers.onGroupChanged();
+    }
+
+    Stamper stamper() {
+        return stamper;
+    }
+
+    MemberVersions versions() {
+        return exchange.versions();
+    }
+
+    /** The size limit of a command, which leaves room for a stamp and a required version. */
+    int commandBytesMax() {
+        return commandBytesMax;
+    }
+
+    /** Passes a command to the submitter, once all members have the version that it requires. */
+    CompletionStage<Bytes> submit(
+            SessionCommand.@Nullable Key key, Bytes command, Submitter submitter) {
+        Submission submission;
+        try {
+            submission = new Submission(key, command, context.requiredBy(command));
+        } catch (ConsensusException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        if (check.isInUse(submission.requiredVersion())) {
+            return submitter.submit(submission);
+        }
+        check.await(submission.requiredVersion())
+                .whenComplete(
+                        (allowed, failure) -> {
+                            if (failure == null) {
+                                submitter.submit(submission);
+                            } else {
+                                submission.result().completeExceptionally(failure);
+                            }
+                        });
+        return submission.result();
+    }
+
+    /** As {@link ConsensusEngine#propose}. */
+    CompletionStage<ProposalResult> propose(Bytes command) {
+        if (!context.own().isDeclared()) {
+            return engine.propose(command);
+        }
+        int required;
+        try {
+            required = context.requiredBy(command);
+            if (command.size() > commandBytesMax) {
+                throw new ConsensusError.TooLarge("a command", command.size(), commandBytesMax)
+                        .asException();
+            }
+        } catch (ConsensusException e) {
+            return CompletableFuture.completedStage(Stamper.refusalOf(e));
+        }
+        Bytes guarded = ContextCommand.Requiring.wrap(required, command);
+        return check.isInUse(required)
+                ? proposeStamped(guarded)
+                : check.await(required)
+                        .<CompletionStage<ProposalResult>>handle(
+                                (allowed, failure) ->
+                                        failure == null
+                                                ? proposeStamped(guarded)
+                                                : CompletableFuture.completedStage(
+                                                        Stamper.refusalOf(failure)))
+                        .thenCompose(result -> result);
+    }
+
+    private CompletionStage<ProposalResult> proposeStamped(Bytes command) {
+        return stamper.proposeAll(List.of(command)).thenApply(results -> results.get(0));
+    }
+
+    /** Fails the commands that wait here, and all later ones. */
+    void fail(ConsensusError error) {
+        waits.fail(error);
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorate.runtime.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
+import io.quorate.api.SubmitLimits;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class IdempotencyKeysTest {
+
+    private static final int KEYS_MAX = 400;
+
+    private final IdempotencyKeys keys = new IdempotencyKeys(new SessionRows(false));
+
+    /** Replicas of all releases must keep and refuse the same keys. */
+    @Test
+    void keysAreKeptRefusedAndRemovedAsByAPlainTable() {
+        Map<Bytes, UsedKey> model = new HashMap<>();
+        Random random = new Random(1);
+        long now = 0;
+        for (int i = 0; i < 20_000; i++) {
+            now += random.nextInt(400) == 0 ? random.nextInt(8) : 0;
+            long time = now;
+            keys.expire(time);
+            model.values().stream()
+                    .filter(key -> key.deadlineMillis() < time)
+                    .sorted(
+                            Comparator.comparingLong(UsedKey::deadlineMillis)
+                                    .thenComparing(UsedKey::name))
+                    .limit(16)
+                    .toList()
+                    .forEach(key -> model.remove(key.name()));
+
+            Bytes name = Bytes.utf8("é".repeat(random.nextInt(2)) + random.nextInt(300));
+            Bytes result = Bytes.utf8("result " + i);
+            int lifetime = 1 + random.nextInt(3);
+            model.computeIfPresent(name, (same, key) -> key.deadlineMillis() < time ? null : key);
+            if (model.size() < KEYS_MAX) {
+                model.putIfAbsent(name, new UsedKey(name, time + lifetime, 0, result));
+            }
+            SessionCommand.Key key = new SessionCommand.Key(lifetime, KEYS_MAX, name);
+
+            assertThat(keys.executeOnce(key, Bytes.EMPTY, time, () -> result))
+                    .isEqualTo(
+                            model.containsKey(name)
+                                    ? model.get(name).outcome()
+                                    : Outcome.of(Outcome.Kind.TOO_MANY_KEYS).encode());
+            assertThat(keys.copy()).hasSize(model.size());
+        }
+    }
+
+    @Test
+    void theDefaultLimitFitsTheSmallestHeapAndTheResults() {
+        keys.load(new UsedKey(Bytes.wrap(new byte[36]), 1, 0, Bytes.wrap(new byte[6])).pack());
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, 500_000_000)).isEqualTo(5_000_000);
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, Long.MAX_VALUE)).isEqualTo(20_000_000);
+
+        keys.load(new UsedKey(Bytes.utf8("k"), 1, 0, Bytes.wrap(new byte[341])).pack());
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, 500_000_000)).isEqualTo(2_000_000);
+    }
+
+    @Test
+    void besideAnOlderBuildOnlyAChosenLimitExceedsAMillion() {
+        Announcements heard = new Announcements(NodeId.of(1), 0, Long.MAX_VALUE, () -> 0);
+        heard.read(NodeId.of(2), ByteBuffer.allocate(0));
+        SubmitLimits chosen = SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 3_000_000);
+
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, heard.keyBytesMin())).isEqualTo(1_000_000);
+        assertThat(keys.countMax(chosen, heard.keyBytesMin())).isEqualTo(3_000_000);
+    }
+}
