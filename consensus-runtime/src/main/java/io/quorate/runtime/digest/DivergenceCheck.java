@@ -76,11 +76,11 @@ public final class DivergenceCheck {
             (voter.equals(self) ? Optional.of(mine) : peers.at(voter, position))
                     .ifPresent(digest -> digests.put(voter, digest));
         }
-        DigestVotes<Bytes> votes = new DigestVotes<>(voters.size(), List.copyOf(digests.values()));
-        if (votes.majority().isPresent()) {
+        DigestTally<Bytes> tally = new DigestTally<>(voters.size(), List.copyOf(digests.values()));
+        if (tally.majority().isPresent()) {
             settled = position;
             splitSince = 0;
-        } else if (votes.isSplit()) {
+        } else if (tally.isSplit()) {
             settled = position;
             splitSince = splitSince == 0 ? position : splitSince;
             LOG.error(
@@ -89,7 +89,7 @@ public final class DivergenceCheck {
                     position,
                     describe(digests));
         }
-        return votes.majority()
+        return tally.majority()
                 .filter(majority -> !majority.equals(mine))
                 .map(majority -> new ConsensusError.Diverged(position, mine, majority));
     }

@@ -16,12 +16,12 @@ import java.util.function.Function;
  * @param digests the digests of those voters that have one, in no particular order
  * @param <D> what is compared
  */
-record DigestVotes<D>(int voters, List<D> digests) {
+record DigestTally<D>(int voters, List<D> digests) {
 
-    static <D> DigestVotes<D> of(Collection<NodeId> voters, Function<NodeId, Optional<D>> digest) {
+    static <D> DigestTally<D> of(Collection<NodeId> voters, Function<NodeId, Optional<D>> digest) {
         List<D> digests = new ArrayList<>();
         voters.forEach(voter -> digest.apply(voter).ifPresent(digests::add));
-        return new DigestVotes<>(voters.size(), List.copyOf(digests));
+        return new DigestTally<>(voters.size(), List.copyOf(digests));
     }
 
     /** The digest that more than half of all voters have, if there is one. */

@@ -1,0 +1,42 @@
+package io.quorate.runtime.digest;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What a replica's last digest has cost, and so how long it rests before one that nobody has asked
+ * for.
+ *
+ * @param endNanos when the digest was done
+ * @param workNanos how long it took
+ * @param bytes the size of the state
+ */
+record DigestCost(long endNanos, long workNanos, long bytes) {
+
+    /** Digests take one part of the time in this many. */
+    private static final int PARTS = 100;
+
+    static final long REST_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
+
+    /**
+     * The rest for each byte: 8 s for a megabyte, and hours for a gigabyte. Commands wait while a
+     * state is captured, so long pauses must be rare even if their share of the time is small.
+     */
+    private static final long NANOS_PER_BYTE = 8_000;
+
+    /** What the messages of a comparison are taken to cost. */
+    private static final long MESSAGES_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+
+    /** How long the other groups of the node must wait for such a digest. */
+    long turnNanos() {
+        return PARTS * (MESSAGES_NANOS + workNanos);
+    }
+
+    long restNanos() {
+        return Math.max(REST_NANOS_MIN, Math.max(turnNanos(), NANOS_PER_BYTE * bytes));
+    }
+
+    /** What is left of the rest; not positive once it is over. */
+    long restLeftNanos(long nowNanos) {
+        return restNanos() - (nowNanos - endNanos);
+    }
+}

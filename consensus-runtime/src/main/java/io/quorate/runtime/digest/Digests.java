@@ -1,0 +1,284 @@
+package io.quorate.runtime.digest;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Concern;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.StateComparison;
+import io.quorate.api.StateComparison.Result;
+import io.quorate.api.StateComparison.Verdict;
+import io.quorate.api.StateMachine;
+import io.quorate.api.TypedStateMachine;
+import io.quorate.api.VersionedStateMachine;
+import io.quorate.runtime.digest.DigestMessages.Answer;
+import io.quorate.runtime.digest.DigestMessages.Report;
+import io.quorate.runtime.digest.DigestMessages.Request;
+import io.quorate.runtime.digest.DigestMessages.Stage;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.NodeBudget;
+import io.quorate.runtime.peer.PeerCalls;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The part of a group that compares an application's replicas. Any replica can collect the members'
+ * samples at one position, judge them ({@link Verdicts}), and report to all. A replica that has
+ * diverged stops, and leaves a {@link DivergenceMark}. Nothing is written to the log, and no engine
+ * is woken.
+ */
+public final class Digests implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Digests.class);
+
+    /**
+     * The other parts of the group.
+     *
+     * @param context with the application's own state machine
+     * @param state that state machine with its sessions
+     * @param status is not called before {@link #start}
+     * @param stop stops the replica
+     */
+    public record Parts(
+            EngineContext context,
+            StateMachine state,
+            Lanes lanes,
+            PeerCalls calls,
+            Supplier<EngineStatus> status,
+            Consumer<ConsensusError> stop) {}
+
+    private final Parts group;
+    private final NodeId self;
+    private final DivergenceMark mark;
+    private final StateReader reader;
+    private final Samples samples;
+    private final Rounds rounds;
+    private final Findings findings;
+    private final DigestSchedule schedule;
+    private final ObservedStateMachine machine;
+    private final Set<Runnable> refusals = ConcurrentHashMap.newKeySet();
+    private volatile ConsensusError.@Nullable Diverged divergence;
+    private volatile boolean isClosed;
+
+    /**
+     * Creates the part, without starting it.
+     *
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Diverged} if this
+     *     replica has diverged before
+     */
+    public Digests(Parts group) {
+        EngineContext context = group.context;
+        this.mark = DivergenceMark.in(context.storage(), context.group());
+        Optional<ConsensusError.Diverged> earlier = mark.read();
+        if (earlier.isPresent()) {
+            throw earlier.get().asException();
+        }
+        boolean isHosted = context.host().isPresent();
+        this.group = group;
+        this.self = context.self();
+        this.reader = new StateReader(context.stateMachine(), group.lanes);
+        this.samples =
+                new Samples(
+                        context.stateMachine() instanceof VersionedStateMachine versioned
+                                ? versioned.stateMachineVersion()
+                                : 0,
+                        group.state.lastApplied(),
+                        context.stateMachine() instanceof TypedStateMachine,
+                        reader,
+                        group.lanes::nanoTime);
+        this.rounds =
+                new Rounds(
+                        group.calls,
+                        group.lanes,
+                        samples,
+                        () -> group.status.get().decided(),
+                        context.seed() + ((long) self.value() << Integer.SIZE));
+        this.findings =
+                new Findings(
+                        "node " + self + (isHosted ? ", group " + context.group() : ""), !isHosted);
+        this.schedule =
+                new DigestSchedule(
+                        new Comparisons(),
+                        samples,
+                        reader,
+                        group.lanes,
+                        NodeBudget.of(context),
+                        isHosted);
+        this.machine = new ObservedStateMachine(group.state, samples, reader, schedule);
+    }
+
+    /** The state machine for the engine. */
+    public StateMachine stateMachine() {
+        return machine;
+    }
+
+    /** Starts to answer peers, and to compare. */
+    public void start() {
+        group.calls.serve(DigestMessages.SAMPLE, (from, request) -> answer(request));
+        group.calls.serve(DigestMessages.REPORT, (from, report) -> accept(Report.decode(report)));
+        schedule.start();
+    }
+
+    /** Compares all members now. */
+    public CompletionStage<StateComparison> compare() {
+        return onLoop(() -> rounds.ofStates(members()).thenCompose(this::report));
+    }
+
+    /** Never blocks. */
+    public List<Concern> concerns() {
+        return findings.concerns(group.status.get().membership());
+    }
+
+    /** Begins work on the loop lane. Its result fails if the group is closed first. */
+    private <T> CompletionStage<T> onLoop(Supplier<CompletionStage<T>> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Runnable refusal =
+                () -> result.completeExceptionally(new ConsensusError.Closed().asException());
+        refusals.add(refusal);
+        result.whenComplete((value, failure) -> refusals.remove(refusal));
+        if (isClosed) {
+            refusal.run();
+        }
+        CompletableFuture.completedFuture(work)
+                .thenComposeAsync(Supplier::get, group.lanes::loop)
+                .whenComplete(
+                        (value, failure) -> {
+                            if (failure == null) {
+                                result.complete(value);
+                            } else {
+                                result.completeExceptionally(failure);
+                            }
+                        });
+        return result;
+    }
+
+    private List<NodeId> members() {
+        // A replica that is not a member answers too, so that its timers end.
+        return Stream.concat(
+                        Stream.of(self),
+                        group.status.get().membership().members().stream().map(Member::id))
+                .distinct()
+                .toList();
+    }
+
+    private Verdicts verdicts(Round.Outcome outcome) {
+        return new Verdicts(outcome, group.status.get().membership());
+    }
+
+    /** Judges a round, and completes once the members that have answered know the result. */
+    private CompletionStage<StateComparison> report(Round.Outcome outcome) {
+        Set<NodeId> answering = outcome.answers().keySet();
+        StateComparison comparison =
+                findings.withStopped(verdicts(outcome).comparison(), answering);
+        rounds.onCompared(comparison.position());
+        Bytes report = new Report(outcome.request().round(), comparison).encode();
+        return CompletableFuture.allOf(
+                        answering.stream()
+                                .map(
+                                        member ->
+                                                group.calls.call(
+                                                        member,
+                                                        DigestMessages.REPORT,
+                                                        report,
+                                                        Round.CALL_TIMEOUT))
+                                .toArray(CompletableFuture<?>[]::new))
+                .handle((done, lost) -> comparison);
+    }
+
+    private CompletionStage<Bytes> answer(Bytes request) {
+        Optional<ConsensusError> failure =
+                Optional.<ConsensusError>ofNullable(divergence).or(group.status.get()::failure);
+        if (failure.isPresent()) {
+            throw failure.get().asException();
+        }
+        Answer answer = samples.answer(Request.decode(request));
+        if (answer.stage() == Stage.WORKING && samples.isWaiting() && reader.isFree()) {
+            group.lanes.apply(machine::sampleIfIdle);
+        }
+        return CompletableFuture.completedStage(answer.encode());
+    }
+
+    private CompletionStage<Bytes> accept(Report report) {
+        StateComparison comparison = report.comparison();
+        findings.add(comparison, group.status.get().membership());
+        for (Result result : comparison.members()) {
+            if (result.node().equals(self)
+                    && result.verdict() == Verdict.DIVERGED
+                    && divergence == null
+                    && samples.gave(report.round(), result.digest())) {
+                ConsensusError.Diverged found =
+                        new ConsensusError.Diverged(
+                                comparison.position(), result.digest(), majorityOf(comparison));
+                divergence = found;
+                schedule.stop();
+                return CompletableFuture.supplyAsync(() -> stopFor(found), group.lanes::storage);
+            }
+        }
+        return CompletableFuture.completedStage(Bytes.EMPTY);
+    }
+
+    private static Bytes majorityOf(StateComparison comparison) {
+        return comparison.members().stream()
+                .filter(result -> result.verdict() == Verdict.EQUAL)
+                .map(Result::digest)
+                .findFirst()
+                .orElse(Bytes.EMPTY);
+    }
+
+    private Bytes stopFor(ConsensusError.Diverged found) {
+        try {
+            mark.set(found);
+        } catch (IOException | RuntimeException e) {
+            LOG.error("node {} cannot record that it has diverged", self, e);
+        }
+        group.stop.accept(found);
+        return Bytes.EMPTY;
+    }
+
+    /** Stops reading the state. The group's lanes are closed afterwards. */
+    @Override
+    public void close() {
+        isClosed = true;
+        schedule.stop();
+        reader.close();
+        refusals.forEach(Runnable::run);
+    }
+
+    private final class Comparisons implements DigestSchedule.Comparisons {
+        @Override
+        public EngineStatus status() {
+            return group.status.get();
+        }
+
+        @Override
+        public CompletionStage<Boolean> compareRejections() {
+            return rounds.ofRejections(members())
+                    .thenApply(
+                            outcome -> {
+                                boolean differ = verdicts(outcome).doRejectionsDiffer();
+                                if (!differ) {
+                                    rounds.onCompared(outcome.request().position());
+                                }
+                                return differ;
+                            });
+        }
+
+        @Override
+        public CompletionStage<?> compareStates() {
+            return compare();
+        }
+    }
+}

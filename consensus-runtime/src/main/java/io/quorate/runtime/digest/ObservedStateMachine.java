@@ -1,0 +1,192 @@
+package io.quorate.runtime.digest;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Checkpoint;
+import io.quorate.api.Decision;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The state machine as the engine sees it. It pauses where {@link Samples} has a request, and its
+ * lock lets another lane read a state that gets no commands.
+ */
+final class ObservedStateMachine implements StateMachine {
+
+    /** Is called on the apply thread. */
+    interface Listener {
+        void onProgress();
+
+        void onRejection();
+    }
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final StateMachine machine;
+    private final DigestedStateMachine pausing;
+    private final Samples samples;
+    private final StateReader reader;
+    private final Listener listener;
+
+    /** Whether a change has failed, so that the state may lie between two positions. */
+    private boolean isBroken;
+
+    ObservedStateMachine(
+            StateMachine machine, Samples samples, StateReader reader, Listener listener) {
+        this.machine = machine;
+        this.pausing = new DigestedStateMachine(machine, samples);
+        this.samples = samples;
+        this.reader = reader;
+        this.listener = listener;
+    }
+
+    /** Serves the requests for the present position, unless the engine is using the state. */
+    void sampleIfIdle() {
+        if (lock.tryLock()) {
+            try {
+                if (!isBroken) {
+                    samples.reached(samples.position());
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    @Override
+    public long lastApplied() {
+        lock.lock();
+        try {
+            return machine.lastApplied();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public List<Bytes> apply(List<Decision> decisions) {
+        lock.lock();
+        try {
+            isBroken = true;
+            List<Bytes> results = (samples.isWaiting() ? pausing : machine).apply(decisions);
+            if (samples.onApplied(decisions, results)) {
+                listener.onRejection();
+            }
+            changed();
+            return results;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void skipTo(long position) {
+        lock.lock();
+        try {
+            isBroken = true;
+            (samples.isWaiting() ? pausing : machine).skipTo(position);
+            samples.onSkipped(position);
+            changed();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void changed() {
+        isBroken = false;
+        listener.onProgress();
+    }
+
+    @Override
+    public StateSnapshot prepareSnapshot() {
+        lock.lock();
+        try {
+            reader.giveWay();
+            StateSnapshot snapshot = machine.prepareSnapshot();
+            reader.onEngineSnapshotOpened();
+            return new EngineSnapshot(snapshot);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void restore(long position, InputStream in) throws IOException {
+        lock.lock();
+        try {
+            reader.giveWay();
+            isBroken = true;
+            CountedStream counted = new CountedStream(in);
+            pausing.restore(position, counted);
+            samples.onRestored(position);
+            reader.onRestored(counted.bytes);
+            changed();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        machine.close();
+    }
+
+    private final class EngineSnapshot implements StateSnapshot {
+        private final StateSnapshot snapshot;
+        private final AtomicBoolean isOpen = new AtomicBoolean(true);
+
+        EngineSnapshot(StateSnapshot snapshot) {
+            this.snapshot = snapshot;
+        }
+
+        @Override
+        public long position() {
+            return snapshot.position();
+        }
+
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            snapshot.writeTo(out);
+        }
+
+        @Override
+        public Optional<Checkpoint> checkpoint() throws IOException {
+            return snapshot.checkpoint();
+        }
+
+        @Override
+        public void close() {
+            snapshot.close();
+            if (isOpen.getAndSet(false)) {
+                reader.onEngineSnapshotClosed();
+            }
+        }
+    }
+
+    private static final class CountedStream extends FilterInputStream {
+        private long bytes;
+
+        CountedStream(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read() throws IOException {
+            bytes++;
+            return in.read();
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            int read = in.read(into, offset, length);
+            bytes += Math.max(0, read);
+            return read;
+        }
+    }
+}

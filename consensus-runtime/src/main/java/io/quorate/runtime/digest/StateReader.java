@@ -1,0 +1,227 @@
+package io.quorate.runtime.digest;
+
+import io.quorate.api.CanonicalState;
+import io.quorate.api.FileSnapshot;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.host.Lanes;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the {@link Fingerprint} of an application's state: of its {@linkplain CanonicalState
+ * canonical form} if it has one, and otherwise of a snapshot, which the background lane hashes.
+ *
+ * <p>Invariant: its snapshot is never open together with one of the engine, since a state machine
+ * may rely on having one at a time. The engine's has precedence.
+ */
+final class StateReader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StateReader.class);
+
+    private static final String FILES =
+            "its snapshots are files, whose bytes differ between replicas; implement CanonicalState";
+
+    /** A state that cannot be read rests like one of this size. */
+    private static final long FAILED_BYTES = 8 << 20;
+
+    /** The fingerprint of a state, or why there is none. */
+    record Reading(Optional<Fingerprint> state, String problem) {
+        static final Reading NONE = new Reading(Optional.empty(), "");
+
+        Reading(Fingerprint state) {
+            this(Optional.of(state), "");
+        }
+    }
+
+    private final StateMachine machine;
+    private final Lanes lanes;
+    private final AtomicInteger engineSnapshots = new AtomicInteger();
+    private volatile @Nullable Hashing hashing;
+    private volatile DigestCost cost;
+    private volatile boolean hasFiles;
+    private volatile boolean isClosed;
+
+    StateReader(StateMachine machine, Lanes lanes) {
+        this.machine = machine;
+        this.lanes = lanes;
+        this.cost = new DigestCost(lanes.nanoTime(), 0, 0);
+    }
+
+    DigestCost cost() {
+        return cost;
+    }
+
+    /** Whether {@link #read} can begin now. */
+    boolean isFree() {
+        return machine instanceof CanonicalState || (hashing == null && engineSnapshots.get() == 0);
+    }
+
+    /**
+     * Reads the present state. The caller has exclusive use of the state machine.
+     *
+     * @return is cancelled if the engine needs the state meanwhile
+     */
+    CompletableFuture<Reading> read() {
+        long startNanos = lanes.nanoTime();
+        StateHash hash = new StateHash(machine instanceof CanonicalState);
+        CompletableFuture<Reading> result = new CompletableFuture<>();
+        try {
+            if (isClosed) {
+                result.cancel(false);
+            } else if (machine instanceof CanonicalState canonical) {
+                Fingerprint state = hash.of(out -> CanonicalState.write(canonical, out));
+                spent(startNanos, hash.size());
+                result.complete(new Reading(state));
+            } else {
+                readSnapshot(startNanos, hash, result);
+            }
+        } catch (IOException
+                | RuntimeException
+                | AssertionError
+                | LinkageError
+                | VirtualMachineError e) {
+            result.complete(failed(startNanos, hash, e));
+        }
+        return result;
+    }
+
+    private void readSnapshot(long startNanos, StateHash hash, CompletableFuture<Reading> result) {
+        StateSnapshot snapshot = hasFiles ? null : machine.prepareSnapshot();
+        if (snapshot == null || snapshot instanceof FileSnapshot) {
+            hasFiles = true;
+            Optional.ofNullable(snapshot).ifPresent(StateSnapshot::close);
+            spent(startNanos, 0);
+            result.complete(new Reading(Optional.empty(), FILES));
+            return;
+        }
+        Hashing started = new Hashing(snapshot, hash, lanes.nanoTime() - startNanos, result);
+        hashing = started;
+        lanes.background(started::run);
+        if (isClosed) {
+            close();
+        }
+    }
+
+    private void spent(long startNanos, long bytes) {
+        long now = lanes.nanoTime();
+        cost = new DigestCost(now, now - startNanos, bytes);
+    }
+
+    private Reading failed(long startNanos, StateHash hash, Throwable failure) {
+        LOG.warn("the state cannot be read for a digest", failure);
+        spent(startNanos, Math.max(hash.size(), Math.max(cost.bytes(), FAILED_BYTES)));
+        return new Reading(Optional.empty(), "its state cannot be read: " + failure);
+    }
+
+    /** Ends the use of a snapshot, and waits for that. The caller is about to use the state. */
+    void giveWay() {
+        Hashing running = hashing;
+        if (running != null) {
+            running.hash.cancel();
+            running.lock.lock();
+            running.endAndUnlock();
+        }
+    }
+
+    void onEngineSnapshotOpened() {
+        engineSnapshots.incrementAndGet();
+    }
+
+    void onEngineSnapshotClosed() {
+        engineSnapshots.decrementAndGet();
+    }
+
+    /** Notes the size of a state that a snapshot has brought. */
+    void onRestored(long bytes) {
+        cost = new DigestCost(lanes.nanoTime(), 0, bytes);
+    }
+
+    /** Ends the use of a snapshot, without waiting for a write that is under way. */
+    void close() {
+        isClosed = true;
+        Hashing running = hashing;
+        if (running != null) {
+            running.hash.cancel();
+            if (running.lock.tryLock()) {
+                running.endAndUnlock();
+            }
+        }
+    }
+
+    /** An open snapshot. Whoever holds the lock may use it. */
+    private final class Hashing {
+        private final ReentrantLock lock = new ReentrantLock();
+        private final StateSnapshot snapshot;
+        private final StateHash hash;
+        private final long captureNanos;
+        private final CompletableFuture<Reading> result;
+        private @Nullable Reading reading;
+        private boolean isOver;
+
+        Hashing(
+                StateSnapshot snapshot,
+                StateHash hash,
+                long captureNanos,
+                CompletableFuture<Reading> result) {
+            this.snapshot = snapshot;
+            this.hash = hash;
+            this.captureNanos = captureNanos;
+            this.result = result;
+        }
+
+        void run() {
+            lock.lock();
+            long startNanos = lanes.nanoTime() - captureNanos;
+            try {
+                if (!isOver) {
+                    reading = new Reading(hash.of(snapshot::writeTo));
+                    spent(startNanos, hash.size());
+                }
+            } catch (IOException
+                    | RuntimeException
+                    | AssertionError
+                    | LinkageError
+                    | VirtualMachineError e) {
+                reading = hash.isCancelled() ? null : failed(startNanos, hash, e);
+            } finally {
+                endAndUnlock();
+            }
+        }
+
+        void endAndUnlock() {
+            try {
+                if (!isOver) {
+                    isOver = true;
+                    end();
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void end() {
+            // A state machine may swallow the failure of a cancelled write, and leave a part.
+            Reading whole = hash.isCancelled() ? null : reading;
+            try {
+                snapshot.close();
+            } finally {
+                hashing = null;
+            }
+            if (whole == null) {
+                spent(
+                        lanes.nanoTime() - Math.max(captureNanos, cost.workNanos()),
+                        Math.max(hash.size(), cost.bytes()));
+                result.cancel(false);
+            } else {
+                result.complete(whole);
+            }
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package io.quorate.runtime.digest;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.StateComparison;
+import io.quorate.api.StateComparison.Result;
+import io.quorate.api.StateComparison.Verdict;
+import io.quorate.runtime.digest.DigestMessages.Answer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Judges the samples of one round.
+ *
+ * <p>A member has diverged only if a majority of the voters has another state, in the same version
+ * of the application, and the difference is proven: the states are canonical, or that majority has
+ * also accepted or rejected other commands. Either sign alone is a suspicion, since equal states
+ * may have different snapshots, and a command may fail on one node after it has had its effect.
+ */
+final class Verdicts {
+
+    /** Only states of one kind can be compared. */
+    private record Kind(int version, boolean isCanonical) {}
+
+    private record State(Kind kind, Bytes digest) {}
+
+    private record Course(State state, RejectedPositions rejected) {}
+
+    private final Round.Outcome outcome;
+    private final Membership members;
+    private final long position;
+    private final Map<NodeId, State> states = new TreeMap<>();
+
+    /** For each member with a sample, its rejections in the range that all of them know. */
+    private final Map<NodeId, RejectedPositions> rejected = new TreeMap<>();
+
+    Verdicts(Round.Outcome outcome, Membership members) {
+        this.outcome = outcome;
+        this.members = members;
+        this.position = outcome.request().position();
+        Map<NodeId, Sample> samples = new TreeMap<>();
+        for (Member member : members.members()) {
+            outcome.sampleOf(member.id()).ifPresent(sample -> samples.put(member.id(), sample));
+        }
+        long since =
+                samples.values().stream()
+                        .mapToLong(each -> each.rejected().since())
+                        .max()
+                        .orElse(0);
+        samples.forEach(
+                (node, sample) -> {
+                    rejected.put(node, sample.rejected().within(since, position));
+                    sample.state().ifPresent(state -> states.put(node, stateOf(sample, state)));
+                });
+    }
+
+    private static State stateOf(Sample sample, Fingerprint state) {
+        return new State(new Kind(sample.version(), state.isCanonical()), state.digest());
+    }
+
+    boolean doRejectionsDiffer() {
+        return rejected.values().stream().distinct().count() > 1;
+    }
+
+    StateComparison comparison() {
+        return new StateComparison(
+                position,
+                members.members().stream().map(Member::id).sorted().map(this::resultOf).toList());
+    }
+
+    private Result resultOf(NodeId node) {
+        State own = states.get(node);
+        if (own == null) {
+            return withoutState(node, whyNoState(node));
+        }
+        Optional<State> majority = majorityOf(voter -> Optional.ofNullable(states.get(voter)));
+        State reference = majority.orElseGet(() -> states.values().iterator().next());
+        if (!own.kind.equals(reference.kind)) {
+            return withoutState(node, whyOtherKind(own.kind, reference.kind));
+        }
+        if (majority.isEmpty()) {
+            return withoutMajority(node, own);
+        }
+        return own.equals(reference) ? equal(node, own) : outvoted(node, own, reference);
+    }
+
+    private Result withoutMajority(NodeId node, State own) {
+        List<State> comparable =
+                states.values().stream().filter(each -> each.kind.equals(own.kind)).toList();
+        if (comparable.size() == 1) {
+            return withoutState(node, "no other member can be compared with it");
+        }
+        return comparable.stream().allMatch(own::equals)
+                ? equal(node, own)
+                : result(node, Verdict.SPLIT, "the states differ at position " + position);
+    }
+
+    private Result outvoted(NodeId node, State own, State majority) {
+        String differs = "its state differs from the majority's at position " + position;
+        Optional<String> rejections =
+                majorityOf(this::courseOf)
+                        .filter(course -> course.state.equals(majority))
+                        .flatMap(course -> deviation(node, course.rejected));
+        if (rejections.isPresent()) {
+            return result(node, Verdict.DIVERGED, rejections.get() + ", and " + differs);
+        }
+        return own.kind.isCanonical
+                ? result(node, Verdict.DIVERGED, differs)
+                : result(
+                        node,
+                        Verdict.SUSPECTED,
+                        "its snapshot differs from the majority's at position " + position);
+    }
+
+    private Optional<Course> courseOf(NodeId node) {
+        return Optional.ofNullable(states.get(node))
+                .flatMap(state -> rejectedBy(node).map(its -> new Course(state, its)));
+    }
+
+    /** The result of a member whose state cannot be compared; its rejections still can. */
+    private Result withoutState(NodeId node, String why) {
+        return majorityOf(this::rejectedBy)
+                .flatMap(majority -> deviation(node, majority))
+                .map(deviation -> result(node, Verdict.SUSPECTED, deviation))
+                .orElseGet(() -> result(node, Verdict.NOT_COMPARED, why));
+    }
+
+    private Optional<String> deviation(NodeId node, RejectedPositions majority) {
+        return rejectedBy(node)
+                .filter(own -> !own.equals(majority))
+                .map(own -> own.differenceFrom(majority));
+    }
+
+    private Optional<RejectedPositions> rejectedBy(NodeId node) {
+        return Optional.ofNullable(rejected.get(node));
+    }
+
+    private Result equal(NodeId node, State own) {
+        List<NodeId> alike =
+                states.keySet().stream().filter(each -> own.equals(states.get(each))).toList();
+        Optional<Bytes> usual = majorityOf(alike, this::exactOf);
+        boolean isReordered = usual.isEmpty() || !usual.equals(exactOf(node));
+        return result(
+                node,
+                Verdict.EQUAL,
+                isReordered ? "its snapshot has the same bytes, but in another order" : "");
+    }
+
+    private Optional<Bytes> exactOf(NodeId node) {
+        return outcome.sampleOf(node).flatMap(Sample::state).map(Fingerprint::exact);
+    }
+
+    private String whyNoState(NodeId node) {
+        Answer answer = outcome.answers().get(node);
+        if (answer == null) {
+            return "it does not answer; it is down, or has Quorate 0.3.0";
+        }
+        return switch (answer.stage()) {
+            case BEHIND -> "it has only reached position " + answer.position();
+            case WORKING -> "it takes too long to read its state";
+            case MISSED -> "it has passed the position without a digest";
+            case DONE -> answer.sample().map(Sample::problem).orElse("");
+        };
+    }
+
+    private static String whyOtherKind(Kind own, Kind others) {
+        return own.version == others.version
+                ? "only some members implement CanonicalState"
+                : "it runs version %d of the application, and others run version %d"
+                        .formatted(own.version, others.version);
+    }
+
+    private Result result(NodeId node, Verdict verdict, String detail) {
+        State own = states.get(node);
+        return new Result(node, verdict, own == null ? Bytes.EMPTY : own.digest, detail);
+    }
+
+    private <D> Optional<D> majorityOf(Function<NodeId, Optional<D>> digest) {
+        return majorityOf(members.voters(), digest);
+    }
+
+    private static <D> Optional<D> majorityOf(
+            Collection<NodeId> voters, Function<NodeId, Optional<D>> digest) {
+        return DigestTally.of(voters, digest).majority();
+    }
+}
