@@ -240,7 +240,8 @@ public sealed interface ConsensusError {
 
     /**
      * This replica's state differs from that of the majority, although both applied the same
-     * decisions. It serves no client until it is rebuilt.
+     * decisions. It serves no client until it is rebuilt or {@linkplain GroupAdmin#replace
+     * replaced}.
      *
      * @param position the position at which the states were compared
      * @param own the digest of this replica's state
@@ -255,7 +256,7 @@ public sealed interface ConsensusError {
                     + own.toHex()
                     + ", theirs "
                     + majority.toHex()
-                    + "; it serves nobody until it is rebuilt";
+                    + "; it serves nobody until it is rebuilt, or replaced with an empty folder";
         }
     }
 

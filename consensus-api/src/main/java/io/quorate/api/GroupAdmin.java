@@ -61,6 +61,14 @@ public interface GroupAdmin {
     CompletionStage<Long> snapshot();
 
     /**
+     * Compares the states of all members now, at one position, also while commands are applied.
+     * Replicas do the same by themselves from time to time, with the same effects: a difference
+     * becomes a {@link Concern} at each, and one that has {@linkplain
+     * StateComparison.Verdict#DIVERGED diverged} stops. It needs no leader.
+     */
+    CompletionStage<StateComparison> digest();
+
+    /**
      * Changes the engine of the running group. All members must be up, and have that engine on
      * their class paths. Commands and reads wait for a moment.
      *

@@ -8,6 +8,8 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.StateComparison;
+import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.peer.PeerCalls;
@@ -233,6 +235,16 @@ final class Administration implements GroupAdmin {
     @Override
     public CompletionStage<Long> snapshot() {
         return group.engine().snapshot();
+    }
+
+    @Override
+    public CompletionStage<StateComparison> digest() {
+        return group.digests()
+                .map(Digests::compare)
+                .orElseGet(
+                        () ->
+                                CompletableFuture.failedStage(
+                                        invalid("this group compares its states by itself")));
     }
 
     @Override

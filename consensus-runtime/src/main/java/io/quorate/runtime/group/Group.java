@@ -9,6 +9,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
@@ -33,6 +34,7 @@ public final class Group implements AutoCloseable {
     private final Lanes lanes;
     private final PeerCalls calls;
     private final Optional<ReplicaSessions> sessions;
+    private final Optional<Digests> digests;
     private final ConsensusEngine engine;
     private final LeaderOperations leader;
     private final ForwardedOperations operations;
@@ -62,8 +64,8 @@ public final class Group implements AutoCloseable {
                                                 limits,
                                                 plan.newLanes("submit"),
                                                 plan.wallMillis)));
-        StateMachine state =
-                sessions.map(ReplicaSessions::stateMachine).orElse(context.stateMachine());
+        this.digests = sessions.map(created -> parts.add(newDigests(created)));
+        StateMachine state = digests.map(Digests::stateMachine).orElse(context.stateMachine());
         this.engine = parts.add(plan.engine.apply(context.withStateMachine(state), plan));
         Polls polls = parts.add(new Polls(lanes));
         this.leader = new LeaderOperations(engine, polls, plan.addressProblem);
@@ -72,6 +74,7 @@ public final class Group implements AutoCloseable {
         SnapshotConcern snapshots = new SnapshotConcern();
         engine.addListener(snapshots);
         addConcerns(snapshots::concerns);
+        digests.ifPresent(created -> addConcerns(created::concerns));
         watchProgress();
     }
 
@@ -87,6 +90,17 @@ public final class Group implements AutoCloseable {
         }
     }
 
+    private Digests newDigests(ReplicaSessions created) {
+        return new Digests(
+                new Digests.Parts(
+                        context,
+                        created.stateMachine(),
+                        lanes,
+                        calls,
+                        () -> engine().status(),
+                        this::stopFor));
+    }
+
     /** The group behind a replica. */
     public static Group of(Replica replica) {
         return ((Administration) replica.admin()).group();
@@ -96,6 +110,7 @@ public final class Group implements AutoCloseable {
     public void start() {
         engine.start();
         sessions.ifPresent(created -> created.start(engine));
+        digests.ifPresent(Digests::start);
         calls.start();
     }
 
@@ -111,6 +126,11 @@ public final class Group implements AutoCloseable {
     /** Empty unless the builder has asked for {@linkplain GroupBuilder#sessions sessions}. */
     public Optional<ReplicaSessions> sessions() {
         return sessions;
+    }
+
+    /** Empty without sessions: the server compares digests of its own. */
+    public Optional<Digests> digests() {
+        return digests;
     }
 
     public PeerCalls calls() {

@@ -1,8 +1,9 @@
 package io.quorate.runtime.host;
 
 import io.quorate.api.EngineContext;
+import java.util.OptionalLong;
 
-/** The memory, snapshots and transfers that the groups of a node share. */
+/** The memory, snapshots, transfers and digests that the groups of a node share. */
 public final class NodeBudget {
 
     /** The most snapshots that are being taken at once, and the most that are being received. */
@@ -15,6 +16,9 @@ public final class NodeBudget {
     private final Permits taking;
     private final Permits receiving;
     private final Permits sending;
+
+    /** When the last reserved turn for a digest ends. Guarded by this. */
+    private OptionalLong digestTurnsEndNanos = OptionalLong.empty();
 
     /** Creates the budgets of a node, with this much memory for requests and messages. */
     public NodeBudget(long requestBytesMax) {
@@ -44,6 +48,16 @@ public final class NodeBudget {
      */
     public MemoryBudget requests() {
         return requests;
+    }
+
+    /**
+     * Reserves the next turn of this length for a digest, and returns the wait for it. The turns of
+     * a node's groups follow each other.
+     */
+    public synchronized long reserveDigestTurn(long lengthNanos, long nowNanos) {
+        long waitNanos = Math.max(0, digestTurnsEndNanos.orElse(nowNanos) - nowNanos);
+        digestTurnsEndNanos = OptionalLong.of(nowNanos + waitNanos + lengthNanos);
+        return waitNanos;
     }
 
     Permits.Holder toTakeSnapshots() {

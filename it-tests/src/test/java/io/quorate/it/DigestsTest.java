@@ -1,0 +1,96 @@
+package io.quorate.it;
+
+import static io.quorate.it.NodeCluster.join;
+import static io.quorate.testkit.transport.TransportRig.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Codec;
+import io.quorate.api.Concern;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
+import io.quorate.api.StateComparison;
+import io.quorate.it.ReplicaGroup.Journal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The comparison of an application's replicas, on real engines. */
+class DigestsTest {
+    @TempDir Path folder;
+
+    /** A version that does not know the command {@code new}. */
+    private static Journal oldVersion() {
+        return new Journal(
+                Codec.of(
+                        command -> command.getBytes(StandardCharsets.UTF_8),
+                        bytes ->
+                                new String(bytes, StandardCharsets.UTF_8)
+                                        .replace("new", "reject")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void oldVersionThatRejectsANewCommandStopsForGood(String engine) throws Exception {
+        try (ReplicaGroup group =
+                new ReplicaGroup(folder, engine, "inmemory", UnaryOperator.identity())) {
+            group.start(1, 2);
+            join(group.at(1).submit("a"));
+            group.start(3, oldVersion());
+            join(group.at(1).submit("new"));
+
+            await("node 3 to stop", () -> group.replica(3).engine().status().failure().isPresent());
+            assertThatThrownBy(() -> join(group.replica(3).read(() -> 0)))
+                    .hasCauseInstanceOf(ConsensusException.class);
+            await("a concern", () -> !group.replica(2).concerns().isEmpty());
+            assertThat(group.replica(2).concerns())
+                    .extracting(Concern::command)
+                    .containsExactly("quorate cluster replace 3");
+            assertThat(join(group.at(2).submit("b"))).isEqualTo("3");
+
+            group.stop(3);
+            assertThatThrownBy(() -> group.start(3))
+                    .isInstanceOfSatisfying(
+                            ConsensusException.class,
+                            e -> assertThat(e.error()).isInstanceOf(ConsensusError.Diverged.class));
+        }
+    }
+
+    @Test
+    void plantedDifferenceIsFoundWhileCommandsAreApplied() throws Exception {
+        try (ReplicaGroup group =
+                new ReplicaGroup(folder, "raft", "inmemory", UnaryOperator.identity())) {
+            group.start(1, 2, 3);
+            join(group.at(1).submit("a"));
+            join(group.at(3).read(() -> group.journal(3).commands.set(0, "b")));
+
+            CompletableFuture<StateComparison> result =
+                    group.replica(2).admin().digest().toCompletableFuture();
+            while (!result.isDone()) {
+                join(group.at(1).submit("c"));
+            }
+            assertThat(result.join().differing()).containsExactly(NodeId.of(3));
+            assertThat(group.replica(3).failure()).isEmpty();
+        }
+    }
+
+    @Test
+    void sleepingGroupIsComparedWithoutWaking() throws Exception {
+        try (NodeCluster nodes = new NodeCluster(folder, 3, "inmemory", UnaryOperator.identity())) {
+            nodes.add(7, "raft", 1, 2, 3);
+            join(nodes.submit(1, 7, "a"));
+            nodes.awaitSleep();
+
+            assertThat(join(nodes.replica(2, 7).admin().digest()).isEqual()).isTrue();
+            for (int id = 1; id <= 3; id++) {
+                assertThat(nodes.node(id).status().asleep()).isOne();
+            }
+        }
+    }
+}
