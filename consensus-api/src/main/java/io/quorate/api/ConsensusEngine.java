@@ -130,7 +130,8 @@ public interface ConsensusEngine extends AutoCloseable {
      * completes with that snapshot's result.
      *
      * <p>Completes exceptionally with a {@link ConsensusException}: {@link
-     * ConsensusError.StorageFailed}, {@link ConsensusError.Unsupported}.
+     * ConsensusError.StorageFailed}, also if the state machine throws; {@link
+     * ConsensusError.DiskFull}; {@link ConsensusError.Unsupported}.
      */
     CompletionStage<Long> snapshot();
 
@@ -176,6 +177,11 @@ public interface ConsensusEngine extends AutoCloseable {
      * {@link ProposalResult.Unknown}, depending on whether they may still take effect. When it
      * returns, no thread of the engine runs and nothing is applied any more. Does nothing the
      * second time.
+     *
+     * <p>A call of the state machine that does not return in time, or that has called this method,
+     * cannot be stopped. But a {@link TypedStateMachine} or a {@link DurableStateMachine} gets no
+     * further command of its batch, and must not be used again. Until the call returns, {@link
+     * #start} refuses another engine on the same storage with {@link ConsensusError.Invalid}.
      */
     @Override
     void close();

@@ -60,9 +60,17 @@ public record EngineEvent(
          */
         SNAPSHOT_LACKS_SPACE,
         /**
-         * A snapshot could not be taken or received, for a reason other than lack of disk space.
-         * The replica keeps running.
+         * A snapshot could not be taken or received, for a reason other than lack of disk space,
+         * such as an exception of the state machine. The replica keeps running, and tries again
+         * with growing pauses until {@link #SNAPSHOT_TAKEN}.
          */
-        SNAPSHOT_FAILED
+        SNAPSHOT_FAILED,
+        /**
+         * The state machine has made no progress for seconds, although work waits for it. The
+         * replica keeps replicating, but leaves leadership to others until {@link #APPLY_RESUMED}.
+         */
+        APPLY_STALLED,
+        /** The state machine makes progress again after {@link #APPLY_STALLED}. */
+        APPLY_RESUMED
     }
 }

@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param logBytes the size of the log's segments
  * @param logSyncs the syncs of the log since it was created
  * @param failure why the whole node has stopped; only a restart recovers from such a failure
+ * @param stalled the open groups whose state machine makes no progress; see {@link
+ *     EngineEvent.Kind#APPLY_STALLED}
  */
 public record NodeStatus(
         int groups,
@@ -26,4 +28,32 @@ public record NodeStatus(
         long requestBytes,
         long logBytes,
         long logSyncs,
-        Optional<ConsensusError> failure) {}
+        Optional<ConsensusError> failure,
+        int stalled) {
+
+    /** Creates the status of a node without stalled groups. */
+    public NodeStatus(
+            int groups,
+            int open,
+            int leading,
+            int leaderless,
+            int asleep,
+            int failed,
+            long requestBytes,
+            long logBytes,
+            long logSyncs,
+            Optional<ConsensusError> failure) {
+        this(
+                groups,
+                open,
+                leading,
+                leaderless,
+                asleep,
+                failed,
+                requestBytes,
+                logBytes,
+                logSyncs,
+                failure,
+                0);
+    }
+}

@@ -78,6 +78,18 @@ public sealed interface Input<M> {
     }
 
     /**
+     * The state machine has stopped making progress, or makes progress again. While it is stalled,
+     * a core should neither seek nor accept leadership; the host requests the transfer of a
+     * leadership that it has.
+     */
+    record ApplyStalled<M>(boolean isStalled) implements Input<M> {
+        @Override
+        public void dispatch(Handler<M> handler, Effects<M> effects) {
+            handler.onApplyStalled(isStalled, effects);
+        }
+    }
+
+    /**
      * The result of {@link Effects#load}: consecutive records, at least one, but possibly fewer
      * than requested.
      */
@@ -169,6 +181,9 @@ public sealed interface Input<M> {
         void onDurable(long lsn, Effects<M> effects);
 
         void onApplied(long position, Effects<M> effects);
+
+        /** Ignoring this input is safe, so a core need not handle it. */
+        default void onApplyStalled(boolean isStalled, Effects<M> effects) {}
 
         void onLoaded(long firstLsn, List<Bytes> records, Effects<M> effects);
 

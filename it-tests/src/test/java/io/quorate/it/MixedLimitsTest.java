@@ -148,13 +148,15 @@ class MixedLimitsTest {
 
     @Test
     void aCommandMayHave32MiBAndAHigherLimitIsRefusedWithTheHighest() {
-        try (Replica replica = alone(32 * MIB).start()) {
+        try (Replica replica = alone(32 * MIB + 1024).start()) {
             TransportRig.await("a leader", () -> replica.engine().status().leading());
-            assertThat(join(replica.propose(Bytes.utf8("x".repeat(32 * MIB)))))
-                    .isInstanceOf(ProposalResult.Decided.class);
+            Bytes large = Bytes.utf8("x".repeat(32 * MIB));
+            assertThat(join(replica.propose(large))).isInstanceOf(ProposalResult.Decided.class);
+            assertThat(replica.submit(large)).succeedsWithin(PATIENCE);
         }
         assertThatThrownBy(() -> alone(40 * MIB).start())
-                .hasMessageContaining("holds a command of at most 34601984 bytes; lower it");
+                .hasMessageContaining("holds a command of at most 34601984 bytes; lower it")
+                .hasMessageNotContaining("raise");
         assertThatThrownBy(() -> alone(9 * MIB).limits(TransportLimits.DEFAULT).start())
                 .hasMessageContaining("payloadBytesMax of 8388608 bytes");
     }

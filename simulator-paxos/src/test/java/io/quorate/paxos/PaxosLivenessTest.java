@@ -43,11 +43,25 @@ class PaxosLivenessTest {
     }
 
     @Test
+    void aLeaderWhoseStateMachineHangsHandsOverOnce() {
+        RecoveryRule rule =
+                new RecoveryRule.Hang(Duration.ofSeconds(30), false, Duration.ofSeconds(6));
+        group(4_096, 32 << 20, 300_000, 10_000, 1 << 10).recovering(rule).check(1, 3);
+    }
+
+    @Test
+    void aGroupWhoseStateMachinesAllHangKeepsItsLeader() {
+        RecoveryRule rule =
+                new RecoveryRule.Hang(Duration.ofSeconds(30), true, Duration.ofSeconds(6));
+        group(4_096, 32 << 20, 300_000, 10_000, 1 << 10).recovering(rule).check(1, 3);
+    }
+
+    @Test
     void aFollowerWhoseInstallTakesMinutesCatchesUpUnderLoad() {
         RecoveryRule rule =
                 new RecoveryRule.SlowInstall(Duration.ofMinutes(3), 28, Duration.ofSeconds(200));
         // The window is so small that the follower cannot accept all that is decided meanwhile.
-        group(4_096, 8 << 10, 300, 100).recovering(rule).check(1, 2);
+        group(4_096, 8 << 10, 300, 100, 16 << 20).recovering(rule).check(1, 2);
     }
 
     @Test
@@ -56,16 +70,16 @@ class PaxosLivenessTest {
         RecoveryRule rule =
                 new RecoveryRule.Backlog(
                         40_000, Duration.ZERO, Duration.ofMillis(100), Duration.ofSeconds(4));
-        group(65_536, 32 << 20, 300_000, 10_000).recovering(rule).check(1, 1);
+        group(65_536, 32 << 20, 300_000, 10_000, 16 << 20).recovering(rule).check(1, 1);
     }
 
     private static Simulation<PaxosMessage> group(int snapshotSlots, int keptSlots) {
-        return group(4_096, 32 << 20, snapshotSlots, keptSlots);
+        return group(4_096, 32 << 20, snapshotSlots, keptSlots, 16 << 20);
     }
 
     /** The default settings, in ticks of 10 ms. */
     private static Simulation<PaxosMessage> group(
-            int window, long windowBytes, int snapshotSlots, int keptSlots) {
+            int window, long windowBytes, int snapshotSlots, int keptSlots, long applyAheadBytes) {
         PaxosConfig config =
                 new PaxosConfig(
                         10,
@@ -75,7 +89,7 @@ class PaxosLivenessTest {
                         windowBytes,
                         1 << 20,
                         32 << 20,
-                        16 << 20,
+                        applyAheadBytes,
                         snapshotSlots,
                         keptSlots,
                         CatchUpLog.BYTES_MAX,

@@ -42,19 +42,38 @@ class RaftLivenessTest {
     }
 
     @Test
+    void aLeaderWhoseStateMachineHangsHandsOverOnce() {
+        RecoveryRule rule =
+                new RecoveryRule.Hang(Duration.ofSeconds(30), false, Duration.ofSeconds(6));
+        group(300_000, 10_000, 1 << 10).recovering(rule).check(1, 3);
+    }
+
+    @Test
+    void aGroupWhoseStateMachinesAllHangKeepsItsLeader() {
+        RecoveryRule rule =
+                new RecoveryRule.Hang(Duration.ofSeconds(30), true, Duration.ofSeconds(6));
+        group(300_000, 10_000, 1 << 10).recovering(rule).check(1, 3);
+    }
+
+    @Test
     void aFollowerWhoseInstallTakesMinutesCatchesUpUnderLoad() {
         RecoveryRule rule =
                 new RecoveryRule.SlowInstall(Duration.ofMinutes(3), 28, Duration.ofSeconds(200));
         group(300, 100).recovering(rule).check(1, 2);
     }
 
-    /** The default settings, in ticks of 10 ms. */
     private static Simulation<RaftMessage> group(int snapshotEntries, int keptEntries) {
+        return group(snapshotEntries, keptEntries, 16 << 20);
+    }
+
+    /** The default settings, in ticks of 10 ms. */
+    private static Simulation<RaftMessage> group(
+            int snapshotEntries, int keptEntries, long applyAheadBytes) {
         RaftConfig config =
                 new RaftConfig(
                         new RaftConfig.Timing(10, 50, 100, 500),
                         new RaftConfig.Elections(true, true, Priority.MAX, 0),
-                        new RaftConfig.Flow(1 << 20, 256, 16 << 20, 64 << 20, 16 << 20),
+                        new RaftConfig.Flow(1 << 20, 256, 16 << 20, 64 << 20, applyAheadBytes),
                         new RaftConfig.Retention(32 << 20, snapshotEntries, keptEntries));
         return Simulation.of(OPTIONS, context -> new RaftCore(context, config), new RaftCodec());
     }

@@ -92,7 +92,7 @@ final class ElectionTimer {
                 restart();
             }
         } else if (clock.now() >= electionAt) {
-            if (!node.isVoter() || !Priority.mayLead(config.priority())) {
+            if (!node.isVoter() || !node.mayLead()) {
                 announcePosition(effects);
             } else if (support.isAllowed(node.self(), Ballot.NONE)) {
                 probe(effects);

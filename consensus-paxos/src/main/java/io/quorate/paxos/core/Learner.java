@@ -30,6 +30,7 @@ final class Learner {
     private long decidedBefore;
     private long applied;
     private long known;
+    private boolean isApplyStalled;
 
     /**
      * All slots up to this one are chosen. {@link #firstMissing} starts its search here instead of
@@ -71,6 +72,15 @@ final class Learner {
 
     long applied() {
         return applied;
+    }
+
+    void onApplyStalled(boolean isStalled) {
+        isApplyStalled = isStalled;
+    }
+
+    /** Whether the host reports that the state machine makes no progress. */
+    boolean isApplyStalled() {
+        return isApplyStalled;
     }
 
     /** The highest decided position that any node has reported. */

@@ -1,6 +1,7 @@
 package io.quorate.paxos.core;
 
 import io.quorate.api.NodeId;
+import io.quorate.runtime.core.Priority;
 
 /**
  * The state that the parts of a node share: its identity, settings and time, and its stored and
@@ -13,6 +14,11 @@ record NodeState(
         Acceptor acceptor,
         Learner learner,
         Configurations configurations) {
+
+    /** Whether this node seeks and accepts leadership, if it votes. */
+    boolean mayLead() {
+        return Priority.mayLead(config.priority()) && !learner.isApplyStalled();
+    }
 
     /** Whether this node votes, as far as it knows. */
     boolean isVoter() {

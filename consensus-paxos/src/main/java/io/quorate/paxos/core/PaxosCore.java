@@ -272,6 +272,15 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
+    public void onApplyStalled(boolean isStalled, Effects<PaxosMessage> effects) {
+        learner.onApplyStalled(isStalled);
+        if (!isStalled) {
+            // The timer may have backed off for minutes while this node could not lead.
+            timer.restart();
+        }
+    }
+
+    @Override
     public void onSnapshotTaken(SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
         catchUp.onSnapshotTaken(snapshot, effects);
     }

@@ -92,6 +92,7 @@ final class PriorityTakeover {
 
     void onPriorityQuery(NodeId from, PriorityQuery query, Effects<PaxosMessage> effects) {
         if (node.isVoter()
+                && node.mayLead()
                 && priority > query.priority()
                 && transfer.pause().mayClaim(node.clock().now())
                 && leader.is(from, query.ballot())

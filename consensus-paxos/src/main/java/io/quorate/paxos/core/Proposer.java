@@ -269,7 +269,10 @@ final class Proposer {
         leadership.flush(node.acceptor(), effects);
         leadership.countOwn(node.acceptor());
         learner.observeDecided(leadership.committed());
-        if (transfer.isRunning() && leadership.isSettled() && !learner.isBehind()) {
+        // A learner stays behind for as long as its state machine is stalled.
+        if (transfer.isRunning()
+                && leadership.isSettled()
+                && (!learner.isBehind() || learner.isApplyStalled())) {
             leadership.endLeases(effects);
             transfer.proposalsAreChosen(leadership, effects);
         }

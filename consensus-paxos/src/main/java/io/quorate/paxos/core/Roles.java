@@ -15,7 +15,6 @@ import io.quorate.paxos.core.PaxosMessage.Values;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.HeartbeatPace;
 import io.quorate.runtime.core.LeasePromise;
-import io.quorate.runtime.core.Priority;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -286,7 +285,7 @@ final class Roles {
     /** Starts phase 1 at once, if the current leader is transferring leadership to this node. */
     void onLeadNow(NodeId from, LeadNow request, Effects<PaxosMessage> effects) {
         if (node.isVoter()
-                && Priority.mayLead(node.config().priority())
+                && node.mayLead()
                 && leader.is(from, request.ballot())
                 && !preparing.isRunning()) {
             transfer.accepted(from, request.requested());

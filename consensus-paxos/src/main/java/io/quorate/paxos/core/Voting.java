@@ -13,7 +13,6 @@ import io.quorate.paxos.core.PaxosMessage.Values;
 import io.quorate.paxos.core.PaxosMessage.Wanted;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.LeasePromise;
-import io.quorate.runtime.core.Priority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -144,7 +143,7 @@ final class Voting {
                 ranges(accepted),
                 learner.decided(),
                 promiseMillis,
-                Priority.mayLead(node.config().priority()));
+                node.mayLead());
     }
 
     private static List<Range> ranges(List<Long> slots) {

@@ -11,9 +11,32 @@ final class Eligibility {
     private final RaftNode node;
     private final Configurations configurations;
 
+    private boolean isApplyStalled;
+
+    /**
+     * The tick at which this node first turned down a candidate with an older log; -1 if it has not
+     * done so since a leader became known.
+     */
+    private long refusedTick = -1;
+
     Eligibility(RaftNode node, Configurations configurations) {
         this.node = node;
         this.configurations = configurations;
+    }
+
+    void onApplyStalled(boolean isStalled) {
+        isApplyStalled = isStalled;
+    }
+
+    /** Called when a candidate cannot get this node's vote, because its log is older. */
+    void onOlderCandidate() {
+        if (refusedTick < 0 && !node.role().hasLiveLeader()) {
+            refusedTick = node.now();
+        }
+    }
+
+    void onLeaderKnown() {
+        refusedTick = -1;
     }
 
     /** Whether this node wins with its own vote alone. */
@@ -33,24 +56,41 @@ final class Eligibility {
                         && configurations.at(latest.index() - 1).isVoter(node.self()));
     }
 
+    /** Whether this node starts the election that a {@code TimeoutNow} asks for. */
+    boolean acceptsTransfer() {
+        return isElectable() && !isApplyStalled;
+    }
+
     /**
      * Whether this node may start an election now, without a {@code TimeoutNow} from the leader.
      */
     boolean mayCampaign() {
         return isElectable()
                 && Priority.mayLead(node.config().elections().priority())
+                && (!isApplyStalled || isLastResort())
                 && !node.leasePromise().holds(node.now())
                 && node.journal().stalledTicks() <= node.config().timing().electionTicksMax();
+    }
+
+    /**
+     * Whether no other node seems able to win. A node whose state machine is stalled then leads
+     * until another has its log, and hands over.
+     */
+    private boolean isLastResort() {
+        return isAlone()
+                || (refusedTick >= 0
+                        && node.now() - refusedTick
+                                > 2L * node.config().timing().electionTicksMax());
     }
 
     /**
      * The priority that this node reports to its leader. A node with a nonzero priority reports
      * {@code NO_CLAIM} instead while its state machine lags: if it became leader, clients would
      * have to wait for it to catch up. It does the same for a while after it has given up
-     * leadership on request.
+     * leadership on request. While its state machine is stalled, it reports 0.
      */
     int claim() {
-        int priority = node.config().elections().priority();
+        int priority = isApplyStalled ? 0 : node.config().elections().priority();
         boolean isReady =
                 node.takeoverPause().mayClaim(node.now())
                         && node.commitIndex() - node.decisions().applied()

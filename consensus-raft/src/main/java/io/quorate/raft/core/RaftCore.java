@@ -195,6 +195,11 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     }
 
     @Override
+    public void onApplyStalled(boolean isStalled, Effects<RaftMessage> effects) {
+        node.eligibility().onApplyStalled(isStalled);
+    }
+
+    @Override
     public void onLoaded(long firstLsn, List<Bytes> records, Effects<RaftMessage> effects) {
         Loads.Load load = node.loads().ended(firstLsn).orElseThrow();
         List<Entry> entries = log.entriesAt(firstLsn, records);

@@ -229,6 +229,7 @@ final class RaftNode {
     /** Called when this term's leader becomes known, before the next election timeout is drawn. */
     void onLeaderKnown(NodeId leader, Effects<RaftMessage> effects) {
         electionTimeout.onLeader();
+        eligibility.onLeaderKnown();
         takeoverPause.onLeader(leader.equals(self));
         transferOutcome.onLeader(leader, now, effects);
     }

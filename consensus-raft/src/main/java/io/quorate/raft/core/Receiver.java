@@ -104,7 +104,7 @@ final class Receiver implements RaftMessage.Handler {
             NodeId from, RaftMessage.TimeoutNow message, Effects<RaftMessage> effects) {
         if (message.term() == node.term()
                 && node.role() instanceof Follower
-                && node.eligibility().isElectable()) {
+                && node.eligibility().acceptsTransfer()) {
             node.takeoverPause().onReceived(from, message.requested(), node.now());
             node.elect(true, effects);
         }

@@ -56,14 +56,22 @@ final class Voting {
         if (granted && node.role() instanceof Follower follower) {
             follower.preVoted();
         }
+        noteIfOlder(request.lastLogTerm(), request.lastLogIndex());
         long term = granted ? request.term() : terms.current();
         new RaftMessage.PreVoteReply(term, granted).sendTo(from, effects);
+    }
+
+    private void noteIfOlder(long lastTerm, long lastIndex) {
+        if (!node.log().isUpToDate(lastTerm, lastIndex)) {
+            node.eligibility().onOlderCandidate();
+        }
     }
 
     void onRequestVote(NodeId from, RaftMessage.RequestVote request, Effects<RaftMessage> effects) {
         if (request.term() > terms.current()) {
             return;
         }
+        noteIfOlder(request.lastLogTerm(), request.lastLogIndex());
         // RequestVote, receiver implementation (figure 2).
         boolean free = terms.votedFor().isEmpty() || terms.votedFor().equals(Optional.of(from));
         boolean bound = hasLeasePromise() && !request.transfer();

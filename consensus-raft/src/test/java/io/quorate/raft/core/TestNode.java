@@ -172,6 +172,10 @@ final class TestNode {
         return step(new Input.ReadRequested<>(id, mode));
     }
 
+    TestNode applyStalled(boolean isStalled) {
+        return step(new Input.ApplyStalled<>(isStalled));
+    }
+
     TestNode applied(long position) {
         return step(new Input.Applied<>(position));
     }

@@ -36,11 +36,11 @@ public final class Priority {
         return drawnTicks * (2L * MAX - priority) / MAX;
     }
 
-    /** The error for a transfer of leadership to a node with priority 0. */
+    /** The error for a transfer of leadership to a node that declines to lead. */
     public static ConsensusError neverLeads(NodeId node) {
         return new ConsensusError.Invalid(
                 "node "
                         + node
-                        + " has priority 0, it never leads; choose another node, or raise its priority");
+                        + " has priority 0, it never leads, or its state machine hangs; choose another node, or remove that cause");
     }
 }

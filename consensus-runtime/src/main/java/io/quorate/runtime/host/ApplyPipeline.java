@@ -5,7 +5,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
-import io.quorate.api.StateMachine;
 import io.quorate.runtime.Invariant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,11 +35,11 @@ final class ApplyPipeline {
 
     private record Batch(List<Item> items, long upTo) {}
 
-    private final StateMachine stateMachine;
+    private final GuardedStateMachine stateMachine;
     private final Lanes lanes;
     private final ApplyPace pace;
     private final LongConsumer onApplied;
-    private final Consumer<ConsensusError> onFailure;
+    private final Consumer<ConsensusException> onFailure;
 
     // The following fields are used only on the loop lane.
     private final ArrayDeque<Item> queue = new ArrayDeque<>();
@@ -60,11 +59,11 @@ final class ApplyPipeline {
      *     follows
      */
     ApplyPipeline(
-            StateMachine stateMachine,
+            GuardedStateMachine stateMachine,
             Lanes lanes,
             ApplyPace pace,
             LongConsumer onApplied,
-            Consumer<ConsensusError> onFailure) {
+            Consumer<ConsensusException> onFailure) {
         this.stateMachine = stateMachine;
         this.lanes = lanes;
         this.pace = pace;
@@ -90,6 +89,11 @@ final class ApplyPipeline {
     /** The newest position that the state machine contains, as far as the loop lane knows. */
     long applied() {
         return applied;
+    }
+
+    /** Whether a batch waits for the apply lane, or runs there. */
+    boolean isBusy() {
+        return busy;
     }
 
     void add(
@@ -205,13 +209,17 @@ final class ApplyPipeline {
     }
 
     private void failed(Batch batch, Throwable failure) {
+        if (stateMachine.isClosed()) {
+            return;
+        }
         long position =
                 batch.items().isEmpty() ? batch.upTo() : batch.items().get(0).decision().position();
-        onFailure.accept(
+        ConsensusError why =
                 failure instanceof ConsensusException known
                                 && known.error() instanceof ConsensusError.Corrupt damage
                         ? damage
-                        : new ConsensusError.ApplyFailed(position, failure.toString()));
+                        : new ConsensusError.ApplyFailed(position, failure.toString());
+        onFailure.accept(new ConsensusException(why, failure));
     }
 
     /** Applies the items, skipping those that a newly installed snapshot already contains. */

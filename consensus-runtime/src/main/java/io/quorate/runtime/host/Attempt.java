@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 /**
  * Runs a task on a lane, and reports its failure to a callback.
  *
- * <p>It catches everything except errors that are meant to kill the thread. The simulator's crash
- * is such an error: after a crash no code may run, not even a failure handler.
+ * <p>It catches everything except a {@link ProcessCrash}: an application's code may throw any
+ * error, and any checked exception if it is not written in Java.
  */
 final class Attempt {
 
@@ -28,11 +28,9 @@ final class Attempt {
         try {
             action.run();
             return true;
-        } catch (IOException
-                | RuntimeException
-                | AssertionError
-                | LinkageError
-                | VirtualMachineError e) {
+        } catch (ProcessCrash e) {
+            throw e;
+        } catch (Throwable e) {
             onFailure.accept(e);
             return false;
         }

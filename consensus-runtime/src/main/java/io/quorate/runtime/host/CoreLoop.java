@@ -48,6 +48,13 @@ final class CoreLoop<M> implements Loop<M> {
 
     private static final int HOSTED_TIMERS_PER_ELECTION = 12;
 
+    /** What the loop gets from its {@link ReplicaEngine}. */
+    record Owner(
+            GuardedStateMachine state,
+            Counters counters,
+            Consumer<EngineEvent> listener,
+            Runnable handOver) {}
+
     private final EngineContext context;
     private final Lanes lanes;
     private final ProtocolCore<M> core;
@@ -63,6 +70,7 @@ final class CoreLoop<M> implements Loop<M> {
     private final OpenRequests<M> requests;
     private final Snapshots<M> snapshots;
     private final StatusBoard board;
+    private final StallWatch<M> stalls;
     private final FastForward<M> fastForward;
     private final Sleep sleep;
     private final HostMessageRouter hostMessages;
@@ -82,12 +90,11 @@ final class CoreLoop<M> implements Loop<M> {
             Lanes lanes,
             ProtocolCore<M> core,
             ReplicaLog log,
-            Consumer<EngineEvent> listener,
-            Counters counters) {
+            Owner owner) {
         this.context = context;
         this.lanes = lanes;
         this.core = core;
-        this.counters = counters;
+        this.counters = owner.counters;
         this.mailbox = new Mailbox<>(lanes, this::work);
         this.ticks = new Ticks(lanes, spec.tick().toNanos(), () -> putAndWork(() -> {}));
         this.handshake =
@@ -99,11 +106,11 @@ final class CoreLoop<M> implements Loop<M> {
         this.log = new HostedLog<>(log, lanes, counters, this);
         this.pipeline =
                 new ApplyPipeline(
-                        context.stateMachine(),
+                        owner.state,
                         lanes,
                         new ApplyPace(lanes, action -> putAndWork(action::run)),
                         position -> putAndWork(() -> appliedTo(position)),
-                        why -> onLoop(() -> stopFor(why.asException())));
+                        why -> onLoop(() -> stopFor(why)));
         this.requests =
                 new OpenRequests<>(
                         this,
@@ -116,14 +123,13 @@ final class CoreLoop<M> implements Loop<M> {
                 new Snapshots<>(
                         context, spec.codec(), lanes, core, effects, pipeline, outbox, this);
         this.board =
-                new StatusBoard(
-                        spec,
+                new StatusBoard(spec, context, lanes, core, pipeline, snapshots, owner.listener);
+        this.stalls =
+                new StallWatch<>(
                         context,
                         lanes,
-                        core,
-                        pipeline::applied,
-                        snapshots::position,
-                        listener);
+                        new StallWatch.Parts<>(
+                                owner.state, pipeline, snapshots, this, effects, owner.handOver));
         this.quietTicksMin =
                 context.host().isPresent() ? core.electionTicks() / HOSTED_TIMERS_PER_ELECTION : 0;
         this.fastForward = new FastForward<>(core, effects, requests, this);
@@ -140,7 +146,9 @@ final class CoreLoop<M> implements Loop<M> {
                                 fastForward,
                                 outbox,
                                 requests,
-                                snapshots));
+                                snapshots,
+                                stalls,
+                                owner.state));
         this.hostMessages = new HostMessageRouter(handshake, snapshots, sleep);
     }
 
@@ -354,6 +362,7 @@ final class CoreLoop<M> implements Loop<M> {
             sleep.onEffects();
             flush();
             sleep.endBatch();
+            stalls.endBatch(sleep);
             ticks.sleep(Math.max(quietTicksMin, quietTicks()));
         }
     }
@@ -392,6 +401,7 @@ final class CoreLoop<M> implements Loop<M> {
         requests.expire(lanes.nanoTime());
         snapshots.onTick(lanes.nanoTime());
         sleep.onTicks(due);
+        stalls.onElapsed(due * ticks.intervalNanos());
         for (long i = 0; i < due; i++) {
             requests.ticked();
             handshake.onTick(board.core().membership().members(), log.durableLsn());
@@ -478,8 +488,6 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     String explain() {
-        String peerDataLoss = handshake.peerDataLoss();
-        String text = sleep.isAsleep() ? board.explain() + "; asleep" : board.explain();
-        return peerDataLoss == null || !board.isRunning() ? text : text + "; " + peerDataLoss;
+        return board.explain(sleep.isAsleep(), stalls.isStalled(), handshake.peerDataLoss());
     }
 }

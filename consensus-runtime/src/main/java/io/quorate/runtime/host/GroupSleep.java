@@ -53,7 +53,9 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
             FastForward<M> fastForward,
             Outbox<M> outbox,
             OpenRequests<M> requests,
-            Snapshots<M> snapshots) {}
+            Snapshots<M> snapshots,
+            StallWatch<M> stalls,
+            GuardedStateMachine state) {}
 
     private enum Cause {
         REQUEST,
@@ -155,8 +157,19 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     @Override
     public CompletionStage<?> compact() {
         CompletableFuture<Long> taken = new CompletableFuture<>();
-        parts.loop.onLoop(() -> parts.snapshots.take(taken).run());
+        parts.loop.onLoop(() -> parts.snapshots.takeUnlessFailing(taken));
         return taken.thenRun(() -> parts.loop.onLoop(() -> core.dropTail(parts.effects)));
+    }
+
+    @Override
+    public boolean isStalled() {
+        return parts.stalls.isStalled();
+    }
+
+    @Override
+    public void beginClose() {
+        parts.snapshots.stop();
+        parts.state.beginClose();
     }
 
     // ---- waking ----

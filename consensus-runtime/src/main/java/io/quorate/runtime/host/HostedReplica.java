@@ -26,6 +26,21 @@ public interface HostedReplica {
     /** Wakes the replica, which starts an election at once unless it has a leader. */
     void wakeToElect();
 
-    /** Takes a snapshot, and releases as much of the log as possible. Does not wake the replica. */
+    /**
+     * Takes a snapshot, and releases as much of the log as possible. Does not wake the replica.
+     * Fails while a failed snapshot waits for its retry.
+     */
     CompletionStage<?> compact();
+
+    /**
+     * Whether the state machine has stalled; see {@link
+     * io.quorate.api.EngineEvent.Kind#APPLY_STALLED}.
+     */
+    boolean isStalled();
+
+    /**
+     * Stops applying, before the replica is closed. Replicas that get this call together wait for
+     * their state machines at the same time.
+     */
+    void beginClose();
 }

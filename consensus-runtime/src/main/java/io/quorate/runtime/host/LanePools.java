@@ -122,6 +122,7 @@ final class LanePools implements LaneSource {
         private final SerialLane applyLane = new SerialLane(apply);
         private final SerialLane storageLane = new SerialLane(storage);
         private final SerialLane backgroundLane = new SerialLane(background);
+        private volatile boolean isApplyAbandoned;
 
         PooledLanes(boolean mayBlock) {
             this.mayBlock = mayBlock;
@@ -166,11 +167,18 @@ final class LanePools implements LaneSource {
         }
 
         @Override
+        public void abandonApply() {
+            isApplyAbandoned = true;
+        }
+
+        @Override
         public void close() {
             List<SerialLane> all = List.of(loop, applyLane, storageLane, backgroundLane);
             all.forEach(SerialLane::close);
             long deadline = System.nanoTime() + CLOSE_NANOS;
-            all.forEach(lane -> lane.awaitEnd(deadline));
+            all.stream()
+                    .filter(lane -> !(isApplyAbandoned && lane.equals(applyLane)))
+                    .forEach(lane -> lane.awaitEnd(deadline));
         }
     }
 }

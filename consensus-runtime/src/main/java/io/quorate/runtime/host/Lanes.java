@@ -46,6 +46,9 @@ public interface Lanes extends AutoCloseable {
     /** The time of a monotonic clock, in nanoseconds. */
     long nanoTime();
 
+    /** Makes {@link #close} return without waiting for the task that runs on the apply lane. */
+    default void abandonApply() {}
+
     /** Waits for running tasks, drops queued tasks, and stops the threads. */
     @Override
     void close();

@@ -57,6 +57,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     private final EngineSpec<M> spec;
     private final EngineContext context;
     private final Lanes lanes;
+    private final GuardedStateMachine state;
     private final List<EngineListener> listeners = new CopyOnWriteArrayList<>();
     private final AtomicInteger pendingReads = new AtomicInteger();
     private final AtomicLong unreadBytes = new AtomicLong();
@@ -69,7 +70,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     private volatile @Nullable ConsensusError failedAtStart;
 
     /** The largest command that the transport and the log hold. Set before {@link #loop}. */
-    private int replicableBytesMax = Integer.MAX_VALUE;
+    private int replicableBytesMax;
 
     private @Nullable ReplicaLog log;
     private boolean started;
@@ -77,12 +78,17 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
 
     private ReplicaEngine(EngineSpec<M> spec, EngineContext context, Lanes lanes) {
         this.spec = spec;
-        this.context = context;
+        this.state = new GuardedStateMachine(context);
+        this.context = context.withStateMachine(state);
         this.lanes = lanes;
         MemoryBudget budget = NodeBudget.of(context).requests();
         this.capacity = new ProposalCapacity(context.limits(), budget.open());
         this.messageShare = budget.open();
-        checkFits("the transport's largest payload", context.transport().carriedBytesMax());
+        int carried = context.transport().carriedBytesMax();
+        context.limits()
+                .checkCommandFits(
+                        spec.commandOverheadBytesMax(), "the transport's largest payload", carried);
+        this.replicableBytesMax = carried - spec.commandOverheadBytesMax();
     }
 
     /**
@@ -103,10 +109,14 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         return new ReplicaEngine<>(spec, context, lanes);
     }
 
-    private void checkFits(String what, int bytes) {
-        int overhead = spec.commandOverheadBytesMax();
-        context.limits().checkCommandFits(overhead, what, bytes);
-        replicableBytesMax = Math.min(replicableBytesMax, bytes - overhead);
+    private void checkLogHolds(int bytes) {
+        if (context.limits().commandBytesMax() > bytes) {
+            throw new ConsensusError.Invalid(
+                            "commandBytesMax is %d, but the log's largest record holds a command of at most %d bytes; lower it, and split larger data into several commands"
+                                    .formatted(context.limits().commandBytesMax(), bytes))
+                    .asException();
+        }
+        replicableBytesMax = Math.min(replicableBytesMax, bytes);
     }
 
     @Override
@@ -142,10 +152,11 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     }
 
     private void recover() {
+        UnfinishedCalls.requireNone(context.storage(), context.group());
         LogRelay relay = new LogRelay();
         ReplicaLog opened = context.storage().openLog(context.group(), relay);
         log = opened;
-        checkFits("the log's largest record", opened.recordBytesMax());
+        checkLogHolds(opened.recordBytesMax() - spec.commandOverheadBytesMax());
         ProtocolCore<M> core =
                 spec.cores()
                         .create(
@@ -156,7 +167,13 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
                                         spec.tick(),
                                         opened.recordBytesMax()));
         CoreLoop<M> created =
-                new CoreLoop<>(spec, context, lanes, core, opened, this::publish, counters);
+                new CoreLoop<>(
+                        spec,
+                        context,
+                        lanes,
+                        core,
+                        opened,
+                        new CoreLoop.Owner(state, counters, this::publish, this::handOver));
         relay.connect(created);
         created.recover();
         loop = created;
@@ -383,6 +400,10 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         }
         context.transport().unlisten(context.group());
         running.stop();
+        state.close();
+        if (state.isInCall()) {
+            lanes.abandonApply();
+        }
         lanes.close();
         running.close();
         capacity.close();

@@ -47,10 +47,10 @@ final class SnapshotReceiver {
         void snapshotInstalled(NodeId from, SnapshotInfo snapshot);
 
         /** Reports that a snapshot cannot be stored or installed now. Called on the loop lane. */
-        void snapshotFailed(ConsensusError why);
+        void snapshotFailed(ConsensusError why, Throwable cause);
 
         /** Reports that the state machine cannot restore the snapshot. Called on any lane. */
-        void stateMachineFailed(ConsensusError why);
+        void stateMachineFailed(ConsensusError why, Throwable cause);
     }
 
     private static final class Incoming {
@@ -117,6 +117,11 @@ final class SnapshotReceiver {
         return incoming != null && !incoming.complete;
     }
 
+    /** Whether a snapshot has arrived whole, and is being stored or restored. */
+    boolean isInstalling() {
+        return incoming != null && incoming.complete;
+    }
+
     private static boolean awaitsDisk(Incoming transfer) {
         return !transfer.open || transfer.paused || transfer.complete;
     }
@@ -153,7 +158,7 @@ final class SnapshotReceiver {
     private void notStored(Incoming transfer, Throwable failure) {
         if (incoming == transfer) {
             host.snapshotFailed(
-                    SnapshotTaker.errorOf("a peer's snapshot cannot be stored", failure));
+                    SnapshotTaker.errorOf("a peer's snapshot cannot be stored", failure), failure);
             abort(transfer, "it cannot be stored: " + failure);
         }
     }
@@ -294,10 +299,10 @@ final class SnapshotReceiver {
         if (failure instanceof IOException && Shortage.of(failure).isPresent()) {
             ConsensusError why =
                     SnapshotTaker.errorOf("a peer's snapshot cannot be installed", failure);
-            host.onLoop(() -> host.snapshotFailed(why));
+            host.onLoop(() -> host.snapshotFailed(why, failure));
             lanes.loopAfter(REINSTALL_NANOS, () -> lanes.apply(() -> install(transfer)));
         } else {
-            host.stateMachineFailed(why(transfer.snapshot, failure));
+            host.stateMachineFailed(why(transfer.snapshot, failure), failure);
         }
     }
 

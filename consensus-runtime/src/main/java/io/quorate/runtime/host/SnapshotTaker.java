@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes snapshots of this node's state. It captures the state on the apply lane, gets the core's
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * time; requests that arrive meanwhile share its result.
  */
 final class SnapshotTaker {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
 
     private static final int BUFFER_BYTES = 1 << 13;
     private static final long PREPARE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
@@ -46,10 +50,15 @@ final class SnapshotTaker {
          * Reports that no snapshot could be taken; the state and the previous snapshot are
          * unchanged. Called on the loop lane.
          */
-        void snapshotFailed(ConsensusError why);
+        void snapshotFailed(ConsensusError why, Throwable cause);
 
-        /** Reports that the state machine threw an exception. Called on any lane. */
-        void stateMachineFailed(ConsensusError why);
+        /**
+         * Reports that the stored snapshot already has the present state. Called on the loop lane.
+         */
+        void snapshotUnneeded();
+
+        /** Reports that the state is damaged. Called on any lane. */
+        void stateMachineFailed(ConsensusError why, Throwable cause);
     }
 
     private final StateMachine stateMachine;
@@ -172,20 +181,25 @@ final class SnapshotTaker {
                     held = prepared;
                     host.onLoop(() -> prepared(prepared));
                 },
-                failure -> host.stateMachineFailed(prepareError(failure)));
+                this::notPrepared);
     }
 
-    private ConsensusError prepareError(Throwable failure) {
-        return failure instanceof ConsensusException known
-                        && known.error() instanceof ConsensusError.Corrupt damage
-                ? damage
-                : new ConsensusError.ApplyFailed(stateMachine.lastApplied(), failure.toString());
+    /** Capturing only reads the state, so the replica goes on unless that has found damage. */
+    private void notPrepared(Throwable failure) {
+        preparing = null;
+        if (failure instanceof ConsensusException known
+                && known.error() instanceof ConsensusError.Corrupt damage) {
+            host.stateMachineFailed(damage, failure);
+        } else {
+            host.onLoop(() -> failed("the state machine cannot save its state", failure));
+        }
     }
 
     private void prepared(StateSnapshot prepared) {
         long position = prepared.position();
         if (position < position() || (position == position() && !store.isDamaged())) {
             closeState(prepared);
+            host.snapshotUnneeded();
             done(position());
             return;
         }
@@ -201,10 +215,7 @@ final class SnapshotTaker {
                         checkPosition(prepared, published);
                         host.onLoop(() -> published(published));
                     },
-                    failure -> {
-                        ConsensusError why = errorOf("no snapshot could be taken", failure);
-                        host.onLoop(() -> failed(why));
-                    });
+                    failure -> host.onLoop(() -> failed("no snapshot could be taken", failure)));
         } finally {
             closeState(prepared);
         }
@@ -271,6 +282,7 @@ final class SnapshotTaker {
 
     private void published(@Nullable SnapshotInfo published) {
         if (published == null) {
+            host.snapshotUnneeded();
             done(position());
             return;
         }
@@ -284,11 +296,15 @@ final class SnapshotTaker {
         done(published.position());
     }
 
-    private void failed(ConsensusError why) {
+    private void failed(String what, Throwable cause) {
+        ConsensusError why = errorOf(what, cause);
         busy = false;
         permit.release();
-        host.snapshotFailed(why);
-        refuseAll(why);
+        host.snapshotFailed(why, cause);
+        takeWaiting()
+                .forEach(
+                        outcome ->
+                                outcome.completeExceptionally(new ConsensusException(why, cause)));
     }
 
     private void done(long position) {
@@ -305,7 +321,8 @@ final class SnapshotTaker {
 
     private void closeState(StateSnapshot prepared) {
         held = null;
-        prepared.close();
+        Attempt.run(
+                prepared::close, failure -> LOG.warn("a captured state cannot be closed", failure));
     }
 
     /** Cancels the snapshot that is being written. May be called on any thread. */

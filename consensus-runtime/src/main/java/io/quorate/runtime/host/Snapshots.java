@@ -50,8 +50,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     private final Permits.Holder sending;
     private final List<AcceptedOffer> accepted = new ArrayList<>();
     private final SnapshotSchedule schedule = new SnapshotSchedule();
+    private final SnapshotRetry retry;
+    private volatile boolean isStopped;
 
-    /** Whether the core has requested a snapshot that has not started yet. */
+    /** Whether the core or a retry has requested a snapshot that has not started yet. */
     private boolean wanted;
 
     /**
@@ -82,6 +84,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
                 new SnapshotTaker(
                         context.stateMachine(), store, lanes, this, budget.toTakeSnapshots());
         this.sender = new SnapshotSender<>(store, lanes, outbox, context, loop, sending);
+        this.retry = new SnapshotRetry(lanes, loop, () -> wanted = true);
         this.receiver = new SnapshotReceiver(context.stateMachine(), store, lanes, outbox, this);
     }
 
@@ -145,6 +148,21 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         };
     }
 
+    /** As {@link #take}, but leaves a failed snapshot to its retry. */
+    void takeUnlessFailing(CompletableFuture<Long> outcome) {
+        if (retry.isWaiting()) {
+            outcome.completeExceptionally(
+                    new ConsensusError.StorageFailed("the last snapshot has failed").asException());
+        } else {
+            taker.take(outcome);
+        }
+    }
+
+    /** Whether a peer's snapshot has arrived whole, and is being stored or restored. */
+    boolean isInstalling() {
+        return receiver.isInstalling();
+    }
+
     /**
      * Whether this replica's snapshots need no ticks: none is waiting to start, and none is being
      * sent or received. Writing a snapshot needs no ticks.
@@ -187,7 +205,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         if (isPostponed) {
             schedule.restart();
         }
-        wanted |= effects.snapshotWanted;
+        wanted = (wanted || effects.snapshotWanted) && !retry.isWaiting();
         boolean mayBegin = (wanted || isDue()) && !isPostponed && !sender.isExportNeeded();
         if (mayBegin || (wanted && taker.isBusy())) {
             wanted = false;
@@ -210,7 +228,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
      * written, because a request would then share that snapshot, which lacks the newest records.
      */
     private boolean isDue() {
-        return !taker.isBusy() && schedule.isDue(taker.writtenBytes());
+        return !taker.isBusy() && !retry.isWaiting() && schedule.isDue(taker.writtenBytes());
     }
 
     // ---- messages of other hosts ----
@@ -284,6 +302,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
 
     @Override
     public void snapshotTaken(SnapshotInfo snapshot) {
+        retry.onSuccess();
         sender.onReplaced();
         effects.event(
                 EngineEvent.Kind.SNAPSHOT_TAKEN,
@@ -293,14 +312,33 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     }
 
     @Override
-    public void snapshotFailed(ConsensusError why) {
+    public void snapshotUnneeded() {
+        if (retry.isFailing()) {
+            retry.onSuccess();
+            effects.event(
+                    EngineEvent.Kind.SNAPSHOT_TAKEN, position(), "the stored snapshot is current");
+        }
+    }
+
+    @Override
+    public void snapshotFailed(ConsensusError why, Throwable cause) {
+        if (isStopped) {
+            return;
+        }
         effects.event(
                 why instanceof ConsensusError.DiskFull
                         ? EngineEvent.Kind.SNAPSHOT_LACKS_SPACE
                         : EngineEvent.Kind.SNAPSHOT_FAILED,
                 pipeline.applied(),
                 why.message());
-        LOG.warn("node {}: {}", context.self(), why.message());
+        boolean needsStack = !retry.isWaiting() && !(why instanceof ConsensusError.DiskFull);
+        LOG.warn(
+                "node {}, group {}: {}",
+                context.self(),
+                context.group(),
+                why.message(),
+                needsStack ? cause : null);
+        retry.onFailure();
     }
 
     @Override
@@ -319,8 +357,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     }
 
     @Override
-    public void stateMachineFailed(ConsensusError why) {
-        loop.onLoop(() -> loop.stopFor(why.asException()));
+    public void stateMachineFailed(ConsensusError why, Throwable cause) {
+        if (!isStopped) {
+            loop.onLoop(() -> loop.stopFor(new ConsensusException(why, cause)));
+        }
     }
 
     // ---- stopping ----
@@ -336,6 +376,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
 
     /** Cancels the snapshot that is being written. May be called on any thread. */
     void stop() {
+        isStopped = true;
         taker.stop();
     }
 

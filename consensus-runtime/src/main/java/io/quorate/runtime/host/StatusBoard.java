@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes a replica's health, status, explanation and events. Written on the loop lane, and read
@@ -29,8 +29,8 @@ final class StatusBoard {
     private final EngineContext context;
     private final Lanes clock;
     private final ProtocolCore<?> core;
-    private final LongSupplier applied;
-    private final LongSupplier snapshotPosition;
+    private final ApplyPipeline pipeline;
+    private final Snapshots<?> snapshots;
     private final Consumer<EngineEvent> listener;
 
     private long statusNanos;
@@ -45,24 +45,20 @@ final class StatusBoard {
     private volatile EngineStatus status;
     private volatile String explanation;
 
-    /**
-     * @param applied the newest position in the state machine
-     * @param snapshotPosition the position of the current snapshot, 0 if there is none
-     */
     StatusBoard(
             EngineSpec<?> spec,
             EngineContext context,
             Lanes clock,
             ProtocolCore<?> core,
-            LongSupplier applied,
-            LongSupplier snapshotPosition,
+            ApplyPipeline pipeline,
+            Snapshots<?> snapshots,
             Consumer<EngineEvent> listener) {
         this.spec = spec;
         this.context = context;
         this.clock = clock;
         this.core = core;
-        this.applied = applied;
-        this.snapshotPosition = snapshotPosition;
+        this.pipeline = pipeline;
+        this.snapshots = snapshots;
         this.listener = listener;
         this.coreStatus = core.status();
         this.changes = new StatusChanges(coreStatus);
@@ -155,8 +151,8 @@ final class StatusBoard {
                 running ? now.leader() : Optional.empty(),
                 now.epoch(),
                 now.decided(),
-                applied.getAsLong(),
-                snapshotPosition.getAsLong(),
+                pipeline.applied(),
+                snapshots.position(),
                 now.membership(),
                 inMillis(now.peers()),
                 failure);
@@ -224,10 +220,15 @@ final class StatusBoard {
         return status;
     }
 
-    String explain() {
+    String explain(boolean isAsleep, boolean isStalled, @Nullable String peerDataLoss) {
+        if (!isRunning()) {
+            return explanation;
+        }
         long behind = status.decided() - status.applied();
-        return behind > 0 && isRunning()
-                ? explanation + "; " + behind + " decided positions wait to be applied"
-                : explanation;
+        return explanation
+                + (behind > 0 ? "; " + behind + " decided positions wait to be applied" : "")
+                + (isStalled ? "; its state machine makes no progress" : "")
+                + (isAsleep ? "; asleep" : "")
+                + (peerDataLoss == null ? "" : "; " + peerDataLoss);
     }
 }

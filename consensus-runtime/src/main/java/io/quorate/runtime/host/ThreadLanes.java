@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,7 @@ final class ThreadLanes implements Lanes {
     private final ThreadPoolExecutor storage;
     private final ThreadPoolExecutor background;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Thread applyThread;
     private volatile boolean closed;
 
     ThreadLanes(String name) {
@@ -30,7 +32,13 @@ final class ThreadLanes implements Lanes {
                         new ThreadPoolExecutor.DiscardPolicy());
         loop.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         loop.setRemoveOnCancelPolicy(true);
-        apply = DaemonThreads.serialExecutor(name + "-apply", threads::add);
+        apply =
+                DaemonThreads.serialExecutor(
+                        name + "-apply",
+                        thread -> {
+                            applyThread = thread;
+                            threads.add(thread);
+                        });
         storage = DaemonThreads.serialExecutor(name + "-storage", threads::add);
         background = DaemonThreads.serialExecutor(name + "-background", threads::add);
     }
@@ -81,6 +89,11 @@ final class ThreadLanes implements Lanes {
         return System.nanoTime();
     }
 
+    @Override
+    public void abandonApply() {
+        threads.remove(applyThread);
+    }
+
     /**
      * Stops the threads without interrupting them, because an interrupt would close the file that a
      * task is using. Queued tasks run as no-ops instead of being removed: emptying a queue under an
@@ -91,6 +104,7 @@ final class ThreadLanes implements Lanes {
         closed = true;
         List.of(loop, apply, storage, background).forEach(ThreadPoolExecutor::shutdown);
         long deadline = System.nanoTime() + CLOSE_NANOS;
+        threads.remove(Thread.currentThread());
         threads.forEach(thread -> await(thread, deadline));
     }
 

@@ -40,6 +40,10 @@ final class Ticks {
         this.wake = wake;
     }
 
+    long intervalNanos() {
+        return tickNanos;
+    }
+
     /** Stops all ticks until the next {@link #begin}. The ticks missed meanwhile are dropped. */
     synchronized void suspend() {
         isSuspended = true;

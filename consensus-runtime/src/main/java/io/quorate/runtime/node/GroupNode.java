@@ -17,8 +17,10 @@ import io.quorate.runtime.Invariant;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
+import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
+import io.quorate.runtime.host.UnfinishedCalls;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
 import java.util.ArrayList;
@@ -141,6 +143,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 () -> {
                     Founding founding = new Founding(engine, ofGroup, members);
                     settings.of(founding);
+                    UnfinishedCalls.requireNone(node.storage().storage(), group);
                     long founders = Lineage.hashOf(members, engine);
                     StoredReplica stored = node.catalog().contents().get(group);
                     if (stored == null) {
@@ -268,7 +271,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         requireKnownAddresses(members);
         CompletableFuture<NodeMessage.Granted> granted =
                 loop.askLeader(
-                        members,
+                        withPresent(group, members),
                         id ->
                                 new NodeMessage.Join(
                                         group,
@@ -283,6 +286,17 @@ public final class GroupNode implements ReplicaRuntime.Node {
                                 node.control()::storage);
         stored.whenComplete((done, failed) -> granted.cancel(false));
         return stored;
+    }
+
+    /** Adds the members that an open replica knows: one of them may lead. */
+    private List<Member> withPresent(int group, List<Member> members) {
+        List<Member> all = new ArrayList<>();
+        HostedGroup replica = open.get(group);
+        if (replica != null) {
+            all.addAll(replica.engine().status().membership().members());
+        }
+        all.addAll(members);
+        return all;
     }
 
     private long store(int group, NodeMessage.Granted joined) {
@@ -306,11 +320,10 @@ public final class GroupNode implements ReplicaRuntime.Node {
                             + " is not open on this node; call this on one of its members");
         }
         requireKnownAddresses(change.members());
-        List<Member> members = new ArrayList<>(replica.engine().status().membership().members());
-        members.addAll(change.members());
+
         CompletableFuture<NodeMessage.Granted> granted =
                 loop.askLeader(
-                        members,
+                        withPresent(group, change.members()),
                         id ->
                                 new NodeMessage.Change(
                                         group, id, replica.admission().lineage(), change));
@@ -394,7 +407,8 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 node.budget().requests().usedBytes(),
                 node.storage().logBytes(),
                 node.storage().batches(),
-                Optional.ofNullable(failure));
+                Optional.ofNullable(failure),
+                count(groups, group -> group.host().isStalled()));
     }
 
     private static <T> int count(List<T> all, Predicate<T> which) {
@@ -431,7 +445,10 @@ public final class GroupNode implements ReplicaRuntime.Node {
             failure = why;
         }
         LOG.error(
-                "node {} stops, and a restart repairs what it can: {}", node.self(), why.message());
+                "node {} stops{}: {}",
+                node.self(),
+                why instanceof ConsensusError.Corrupt ? ", and a restart repairs what it can" : "",
+                why.message());
         loop.stop();
         failRepairs(why);
         node.control()
@@ -447,6 +464,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         node.control().close();
         loop.close();
         failRepairs(new ConsensusError.Closed());
+        open.values().forEach(group -> group.host().replica().ifPresent(HostedReplica::beginClose));
         try {
             List.copyOf(open.values()).forEach(HostedGroup::close);
         } finally {

@@ -48,6 +48,10 @@ final class SharedHost implements GroupHost {
         return newest == null ? Optional.empty() : newest.asleep();
     }
 
+    boolean isStalled() {
+        return replica().filter(HostedReplica::isStalled).isPresent();
+    }
+
     /**
      * Records a node's notice that it no longer leads the group. This replica may be asleep and
      * still regard that node as its leader.

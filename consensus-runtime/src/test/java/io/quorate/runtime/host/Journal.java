@@ -23,6 +23,9 @@ final class Journal implements StateMachine {
     boolean restoreFails;
     boolean lacksSpace;
     Runnable beforeRestore = () -> {};
+    Runnable beforeCommand = () -> {};
+    Runnable beforeCapture = () -> {};
+    Runnable beforeWrite = () -> {};
 
     /** What a test does to it between two batches. */
     Runnable afterApply = () -> {};
@@ -45,6 +48,7 @@ final class Journal implements StateMachine {
         batchSizes.add(decisions.size());
         List<Bytes> results = new ArrayList<>();
         for (Decision decision : decisions) {
+            beforeCommand.run();
             if (decision.position() <= position) {
                 throw new IllegalStateException(
                         "position " + decision.position() + " after " + position);
@@ -63,6 +67,7 @@ final class Journal implements StateMachine {
 
     @Override
     public StateSnapshot prepareSnapshot() {
+        beforeCapture.run();
         String fixed = content + " ".repeat(padding);
         long at = position;
         openSnapshots++;
@@ -76,6 +81,7 @@ final class Journal implements StateMachine {
 
             @Override
             public void writeTo(OutputStream out) throws IOException {
+                beforeWrite.run();
                 out.write(fixed.getBytes(StandardCharsets.UTF_8));
             }
 

@@ -23,6 +23,9 @@ public class ManualLanes implements Lanes {
     private long order;
     private boolean closed;
 
+    /** Whether the tasks of the apply lane wait, as behind one that hangs. */
+    boolean isApplyHeld;
+
     @Override
     public void loop(Runnable task) {
         add(loop, task);
@@ -74,7 +77,9 @@ public class ManualLanes implements Lanes {
     }
 
     void runApply() {
-        run(apply);
+        if (!isApplyHeld) {
+            run(apply);
+        }
     }
 
     void runBackground() {
@@ -92,7 +97,7 @@ public class ManualLanes implements Lanes {
 
     /** Runs what can run while a large snapshot is written. */
     void runAllButBackground() {
-        while (!loop.isEmpty() || !apply.isEmpty() || !storage.isEmpty()) {
+        while (!loop.isEmpty() || !(apply.isEmpty() || isApplyHeld) || !storage.isEmpty()) {
             runLoop();
             runApply();
             run(storage);
@@ -110,7 +115,7 @@ public class ManualLanes implements Lanes {
         long end = now + nanos;
         while (!timers.isEmpty() && timers.element().at() <= end) {
             Timer next = timers.remove();
-            now = next.at();
+            now = Math.max(now, next.at());
             if (!closed) {
                 loop.addLast(next.task());
             }

@@ -7,7 +7,6 @@ import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotStore;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvStore;
-import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngine;
@@ -19,15 +18,13 @@ import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a concern if this node's snapshots fail, or will fail for lack of space, since its log
- * then grows until the disk is full. Also retries a failed snapshot, because the engine would only
- * try again after many more log entries. A damaged snapshot is reported and replaced likewise.
+ * then grows until the disk is full. A damaged snapshot is reported too, and replaced.
  */
 @Singleton
 @Replicated
@@ -36,13 +33,6 @@ final class SnapshotWatch implements NodeService, StatusPart {
     private static final long SPACE_PERIOD_MILLIS = 1_000;
     private static final long DAMAGE_PERIOD_MILLIS = 1_000;
     private static final long SIZE_PERIOD_MILLIS = 10_000;
-
-    /**
-     * The backoff between retries. Its maximum is long, because each attempt may write most of a
-     * snapshot before it fails.
-     */
-    private static final Backoff BACKOFF =
-            new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(2), false, Integer.MAX_VALUE);
 
     private static final String COMMAND = "quorate cluster snapshot";
 
@@ -60,14 +50,6 @@ final class SnapshotWatch implements NodeService, StatusPart {
     private volatile boolean isCramped;
     private volatile boolean isDamaged;
     private volatile @Nullable Failure failure;
-
-    /**
-     * Counts successful and failed snapshots, so that a scheduled retry can detect that another
-     * attempt has ended meanwhile, and do nothing.
-     */
-    private long outcomes;
-
-    private int failedAttempts;
 
     @Inject
     SnapshotWatch(
@@ -134,7 +116,7 @@ final class SnapshotWatch implements NodeService, StatusPart {
     private void checkForDamage() {
         boolean wasDamaged = isDamaged;
         isDamaged = findsDamage.getAsBoolean();
-        // If this snapshot fails, it is retried like any other.
+        // If this snapshot fails, the engine retries it.
         if (isDamaged && !wasDamaged) {
             engine.snapshot();
         }
@@ -142,45 +124,17 @@ final class SnapshotWatch implements NodeService, StatusPart {
 
     private void onEvent(EngineEvent event) {
         switch (event.kind()) {
-            case SNAPSHOT_TAKEN, SNAPSHOT_INSTALLED -> succeeded();
+            case SNAPSHOT_TAKEN, SNAPSHOT_INSTALLED -> failure = null;
             case SNAPSHOT_LACKS_SPACE -> failed(new Failure(true, event.detail()));
             case SNAPSHOT_FAILED -> failed(new Failure(false, event.detail()));
             default -> {}
         }
     }
 
-    private synchronized void succeeded() {
-        outcomes++;
-        failure = null;
-        failedAttempts = 0;
-    }
-
-    private synchronized void failed(Failure newest) {
+    private void failed(Failure newest) {
         Failure known = failure;
         if (known == null || known.lacksSpace() != newest.lacksSpace()) {
             failure = newest;
-        }
-        long seen = ++outcomes;
-        scheduler.after(BACKOFF.delayMillis(++failedAttempts), () -> retry(seen));
-    }
-
-    private synchronized boolean isLastOutcome(long seen) {
-        return seen == outcomes;
-    }
-
-    /**
-     * Retries a failed snapshot, unless another attempt has ended since that failure. Records a
-     * success directly, because the engine emits no event if its snapshot is already current.
-     */
-    private void retry(long seen) {
-        if (isLastOutcome(seen)) {
-            engine.snapshot()
-                    .thenRun(
-                            () -> {
-                                if (isLastOutcome(seen)) {
-                                    succeeded();
-                                }
-                            });
         }
     }
 

@@ -90,26 +90,14 @@ class SnapshotWatchTest {
     }
 
     @Test
-    void aFailureIsAConcernAndIsRetriedLessAndLessOftenUntilASnapshotSucceeds() {
+    void aFailureIsAConcernUntilASnapshotIsTakenOrInstalled() {
         happens(EngineEvent.Kind.SNAPSHOT_LACKS_SPACE);
         assertThat(concerns()).containsExactly("snapshot-room");
-        scheduler.advance(5_000);
-        assertThat(requests).hasSize(1);
+        happens(EngineEvent.Kind.SNAPSHOT_TAKEN);
+        assertThat(concerns()).isEmpty();
         happens(EngineEvent.Kind.SNAPSHOT_FAILED);
         assertThat(concerns()).containsExactly("snapshot-failure");
-        scheduler.advance(9_999);
-        assertThat(requests).hasSize(1);
-        scheduler.advance(1);
-        requests.get(1).complete(1L);
-        assertThat(concerns()).isEmpty();
-    }
-
-    @Test
-    void aSnapshotFromAPeerEndsTheConcernAndTheRetries() {
-        happens(EngineEvent.Kind.SNAPSHOT_FAILED);
         happens(EngineEvent.Kind.SNAPSHOT_INSTALLED);
-        scheduler.advance(600_000);
         assertThat(concerns()).isEmpty();
-        assertThat(requests).isEmpty();
     }
 }

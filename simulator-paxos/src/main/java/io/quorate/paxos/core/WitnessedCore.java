@@ -155,6 +155,11 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
+    public void onApplyStalled(boolean isStalled, Effects<PaxosMessage> effects) {
+        core.onApplyStalled(isStalled, around(effects));
+    }
+
+    @Override
     public void onLoaded(long firstLsn, List<Bytes> records, Effects<PaxosMessage> effects) {
         core.onLoaded(firstLsn, records, around(effects));
     }
