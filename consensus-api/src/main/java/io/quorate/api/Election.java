@@ -25,9 +25,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * also after restarts and changes of engine. Send it with each write, and let the receiver refuse a
  * token below the greatest that it has seen.
  *
- * <p>The callbacks alternate, and run on one thread, which keeps the process alive until the
- * election is closed or its replica stops. Every method can be called by any thread, and from a
- * callback.
+ * <p>The callbacks alternate, and never overlap. They run on one thread; the elections of a {@link
+ * ReplicaNode} share a few threads instead, and get more while callbacks block. These threads keep
+ * the process alive until the election is closed or its replica stops. Every method can be called
+ * by any thread, and from a callback.
  */
 public final class Election implements AutoCloseable {
 

@@ -42,6 +42,9 @@ public final class ElectionBuilder {
     /**
      * Adds a callback that starts the leader's work, with the fencing token. It should return soon,
      * since {@link #onDeposed} waits for it. If it throws, the instance resigns.
+     *
+     * <p>It runs only once this replica's state machine has applied every command that was decided
+     * before this replica began to lead.
      */
     public ElectionBuilder onElected(LongConsumer callback) {
         elected = elected.andThen(callback);

@@ -7,26 +7,29 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of an {@link Election}: it follows the engine's status, and runs the callbacks.
+ * The work of an {@link Election}: it follows the engine's status, and runs the callbacks, one step
+ * at a time on its {@link ElectionThreads}.
  *
  * <p>A fencing token is the log position of a no-op command that was both proposed and decided
  * while this replica was the leader of the same epoch. The decision proves that a majority has
- * confirmed the leader. Positions only grow, so later tokens are greater, with any engine.
+ * confirmed the leader. Positions only grow, so later tokens are greater, with any engine. A
+ * proposal completes only once it is applied here, so the state machine then has all earlier
+ * commands.
  */
 final class ElectionLoop {
 
     static final int STOP_SECONDS_MAX = 10;
 
     private static final Logger LOG = System.getLogger(Election.class.getName());
-    private static final long POLL_MILLIS = 100;
+    private static final long RETRY_MILLIS = 100;
     private static final long PAUSE_AFTER_FAILURE_MILLIS = 1_000;
     private static final long HAND_OVER_MILLIS_MAX = 3_000;
     private static final int REFUSALS_PER_WARNING = 100;
@@ -35,18 +38,30 @@ final class ElectionLoop {
 
     private record Grant(long epoch, long token) {}
 
+    private record Proposal(long epoch, CompletableFuture<ProposalResult> outcome) {}
+
     private final Replica replica;
     private final ConsensusEngine engine;
     private final Supplier<CompletionStage<ProposalResult>> proposeBlank;
     private final LongConsumer onElected;
     private final Runnable onDeposed;
-    private final Thread thread;
-    private final Semaphore wakeUps = new Semaphore(0);
+    private final ElectionThreads threads;
+    private final String name;
+
+    /**
+     * 0 while no step is due, 1 while one is queued or runs, and 2 if another must follow it. It
+     * never returns to 0 after the last step.
+     */
+    private final AtomicInteger wakeUps = new AtomicInteger(1);
+
     private final AtomicReference<@Nullable CompletableFuture<Boolean>> resignation =
             new AtomicReference<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean isStopping;
     private volatile @Nullable Grant grant;
+    private volatile boolean isPaused;
+    private volatile @Nullable Thread worker;
+    private @Nullable Proposal proposal;
     private int refusals;
 
     ElectionLoop(
@@ -59,13 +74,14 @@ final class ElectionLoop {
         this.proposeBlank = proposeBlank;
         this.onElected = onElected;
         this.onDeposed = onDeposed;
-        this.thread = new Thread(this::run, "election-" + engine.status().node());
+        this.threads = replica.electionThreads();
+        this.name = "the election on node " + engine.status().node();
     }
 
     void start() {
         engine.addListener(event -> wakeUp());
-        thread.setDaemon(false);
-        thread.start();
+        threads.add(this);
+        threads.execute(this::run);
     }
 
     CompletionStage<Void> ended() {
@@ -89,45 +105,68 @@ final class ElectionLoop {
         return (earlier == null ? asked : earlier).minimalCompletionStage();
     }
 
-    /** Ends the thread, and then runs {@code last}, even if a callback does not return in time. */
+    /**
+     * Ends the election, and then runs {@code last}, even if a callback does not return in time.
+     */
     void stop(Runnable last) {
         isStopping = true;
         wakeUp();
-        if (Thread.currentThread().equals(thread)) {
+        if (Thread.currentThread().equals(worker)) {
             ended.thenRun(last);
             return;
         }
         ended.copy().completeOnTimeout(null, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
         if (!ended.isDone()) {
-            LOG.log(
-                    Level.WARNING,
-                    thread.getName() + " closes although a callback has not returned");
+            LOG.log(Level.WARNING, name + " closes although a callback has not returned");
         }
         last.run();
     }
 
+    /** Checks for a change that no event has announced. Does not block. */
+    void poll() {
+        Grant held = grant;
+        if (!isActive() || (held == null ? engine.status().leading() : !leadsIn(held.epoch))) {
+            wakeUp();
+        }
+    }
+
     private void wakeUp() {
-        if (wakeUps.availablePermits() == 0) {
-            wakeUps.release();
+        if (wakeUps.getAndUpdate(count -> Math.min(2, count + 1)) == 0) {
+            threads.execute(this::run);
         }
     }
 
     private void run() {
+        worker = Thread.currentThread();
+        wakeUps.set(1);
+        boolean goesOn = false;
         try {
-            while (isActive()) {
+            if (isActive()) {
                 step();
-                await();
+                goesOn = true;
             }
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, name + " has ended", e);
+        } finally {
+            if (!goesOn) {
+                end();
+            }
+            worker = null;
+        }
+        if (goesOn && wakeUps.decrementAndGet() > 0) {
+            threads.execute(this::run);
+        }
+    }
+
+    private void end() {
+        try {
             depose();
             replica.failure()
-                    .ifPresent(
-                            why ->
-                                    LOG.log(
-                                            Level.ERROR,
-                                            thread.getName() + " has ended: " + why.message()));
+                    .ifPresent(why -> LOG.log(Level.ERROR, name + " has ended: " + why.message()));
         } finally {
             ended.complete(null);
             answerResignation(false);
+            threads.remove(this);
         }
     }
 
@@ -145,7 +184,7 @@ final class ElectionLoop {
         } else if (held != null && !leadsIn(held.epoch)) {
             depose();
         }
-        if (grant == null) {
+        if (grant == null && !isPaused) {
             confirmLeadership().ifPresent(this::elect);
         }
     }
@@ -155,34 +194,45 @@ final class ElectionLoop {
         return status.leading() && status.epoch() == epoch;
     }
 
+    /** Proposes the no-op if this replica leads, and returns the grant once it is decided. */
     private Optional<Grant> confirmLeadership() {
         long epoch = engine.status().epoch();
         if (!isWanted(epoch)) {
+            proposal = null;
             return Optional.empty();
         }
-        CompletableFuture<ProposalResult> outcome = proposeBlank.get().toCompletableFuture();
-        outcome.thenAccept(
-                result -> {
-                    // Wake the loop only on success. A refused proposal is retried at the next
-                    // poll, so that the loop does not spin.
-                    if (result instanceof ProposalResult.Decided) {
-                        wakeUp();
-                    }
-                });
-        while (!outcome.isDone() && isWanted(epoch)) {
-            await();
+        if (proposal == null || proposal.epoch != epoch) {
+            proposal = new Proposal(epoch, proposeBlank.get().toCompletableFuture());
+            proposal.outcome.whenComplete((result, failure) -> wakeUp());
         }
-        if (outcome.getNow(null) instanceof ProposalResult.Decided decided && isWanted(epoch)) {
+        ProposalResult result = proposal.outcome.getNow(null);
+        if (result == null) {
+            return Optional.empty();
+        }
+        proposal = null;
+        if (result instanceof ProposalResult.Decided decided && isWanted(epoch)) {
             refusals = 0;
             return Optional.of(new Grant(epoch, decided.position()));
         }
-        if (outcome.getNow(null) instanceof ProposalResult.Refused refused
+        if (result instanceof ProposalResult.Refused refused
                 && ++refusals % REFUSALS_PER_WARNING == REFUSALS_BEFORE_WARNING) {
             LOG.log(
                     Level.WARNING,
-                    thread.getName() + " leads, but gets no token: " + refused.error().message());
+                    name + " leads, but gets no token: " + refused.error().message());
         }
+        pause(RETRY_MILLIS);
         return Optional.empty();
+    }
+
+    /** Keeps this instance from being elected for a while. */
+    private void pause(long millis) {
+        isPaused = true;
+        threads.after(
+                millis,
+                () -> {
+                    isPaused = false;
+                    wakeUp();
+                });
     }
 
     private boolean isWanted(long epoch) {
@@ -194,12 +244,7 @@ final class ElectionLoop {
         if (!call("onElected", () -> onElected.accept(won.token))) {
             depose();
             handOver();
-            long start = System.nanoTime();
-            while (isActive()
-                    && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start)
-                            < PAUSE_AFTER_FAILURE_MILLIS) {
-                await();
-            }
+            pause(PAUSE_AFTER_FAILURE_MILLIS);
         }
     }
 
@@ -211,14 +256,14 @@ final class ElectionLoop {
     }
 
     /** Runs a callback, and returns whether it succeeded. */
-    private boolean call(String name, Runnable callback) {
+    private boolean call(String which, Runnable callback) {
         try {
             callback.run();
             return true;
         } catch (Throwable e) {
-            // Catch every failure: if this thread died, the replica would lead while no instance
+            // Catch every failure: if the election ended, the replica would lead while no instance
             // does the leader's work.
-            LOG.log(Level.ERROR, name + " of " + thread.getName() + " failed", e);
+            LOG.log(Level.ERROR, which + " of " + name + " failed", e);
             return false;
         }
     }
@@ -236,17 +281,6 @@ final class ElectionLoop {
         CompletableFuture<Boolean> asked = resignation.getAndSet(null);
         if (asked != null) {
             asked.complete(isHandedOver);
-        }
-    }
-
-    private void await() {
-        try {
-            if (wakeUps.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                wakeUps.drainPermits();
-            }
-        } catch (InterruptedException e) {
-            // Only a callback can have interrupted this thread, and that must not end the election.
-            wakeUp();
         }
     }
 }

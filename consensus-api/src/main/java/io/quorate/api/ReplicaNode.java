@@ -46,6 +46,7 @@ public final class ReplicaNode implements AutoCloseable {
     private final NodeId self;
     private final TransportProvider transports;
     private final @Nullable String defaultEngine;
+    private final ElectionThreads elections;
     private final Map<Integer, Open> open = new ConcurrentHashMap<>();
 
     /**
@@ -54,7 +55,8 @@ public final class ReplicaNode implements AutoCloseable {
      */
     private volatile List<Member> lastChecked = List.of();
 
-    private record Open(Replica replica, ReplicaRuntime.Group group, OpenParts parts) {}
+    private record Open(
+            Replica replica, StateMachine state, ReplicaRuntime.Group group, OpenParts parts) {}
 
     ReplicaNode(
             ReplicaRuntime.Node node,
@@ -65,6 +67,7 @@ public final class ReplicaNode implements AutoCloseable {
         this.self = self;
         this.transports = transports;
         this.defaultEngine = defaultEngine;
+        this.elections = ElectionThreads.ofNode(self);
     }
 
     /**
@@ -125,6 +128,9 @@ public final class ReplicaNode implements AutoCloseable {
     /**
      * Opens one of the {@link #groups}, after a restart or after its replica was closed. If its
      * snapshot is damaged, this blocks until a peer has supplied one, or the thread is interrupted.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the group is open, or if
+     *     its closed replica is still in a call of its state machine
      */
     public Replica open(int group, StateMachine stateMachine) {
         return opened(group, stateMachine, () -> node.open(group, stateMachine));
@@ -133,7 +139,11 @@ public final class ReplicaNode implements AutoCloseable {
     /**
      * Makes this node a learner of a group that runs on other nodes, and waits until it has caught
      * up. The group's leader can then make it a voter, with {@link #changeMembers}. After a timeout
-     * or a crash, call this again.
+     * or a crash, call this again, however far the move had come: a voter stays a voter.
+     *
+     * <p>The group may be open already, as after a restart. Given the state machine of the open
+     * replica, this returns that replica. Given an empty one in memory, it closes the replica and
+     * opens it with that one.
      *
      * @param members the group's present members; the leader must be among them
      * @throws ConsensusException with {@link ConsensusError.Timeout}, or with {@link
@@ -143,11 +153,15 @@ public final class ReplicaNode implements AutoCloseable {
     public Replica join(
             int group, List<Member> members, StateMachine stateMachine, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
+        Open before = open.get(group);
         // If this node already stores a replica, open it before asking to join: the group may need
         // it for a quorum.
         Optional<Replica> opened =
                 groups().contains(group)
-                        ? Optional.of(open(group, stateMachine))
+                        ? Optional.of(
+                                before == null
+                                        ? open(group, stateMachine)
+                                        : reopen(group, before, stateMachine))
                         : Optional.empty();
         try {
             long position =
@@ -162,15 +176,36 @@ public final class ReplicaNode implements AutoCloseable {
             awaitCatchUp(group, replica, position, deadline, timeout);
             return replica;
         } catch (ConsensusException e) {
-            opened.ifPresent(Replica::close);
+            if (before == null) {
+                opened.ifPresent(Replica::close);
+            }
             throw e;
         }
+    }
+
+    // The identity of the object matters, not its contents.
+    @SuppressWarnings("ReferenceEquality")
+    private Replica reopen(int group, Open before, StateMachine stateMachine) {
+        if (before.state == stateMachine) {
+            return before.replica;
+        }
+        // A state on disk may be the one that the open replica is changing.
+        if (stateMachine instanceof DurableStateMachine || stateMachine.lastApplied() != 0) {
+            throw new ConsensusError.Invalid(
+                            "group "
+                                    + group
+                                    + " is open with another state machine; pass that one, or close its replica first")
+                    .asException();
+        }
+        before.replica.close();
+        return open(group, stateMachine);
     }
 
     /**
      * Changes the members of an open group, whichever node leads it. This node asks the leader to
      * call {@link ConsensusEngine#changeMembership}, and retries through elections. A node must
-     * {@link #join} before it becomes a voter.
+     * {@link #join} before it becomes a voter. A change that has taken effect succeeds when it is
+     * repeated.
      *
      * @throws ConsensusException with {@link ConsensusError.Timeout} if the change may still take
      *     effect, with {@link ConsensusError.StaleMembership} if the members have changed since,
@@ -213,7 +248,8 @@ public final class ReplicaNode implements AutoCloseable {
             int number, StateMachine stateMachine, Supplier<ReplicaRuntime.Group> opening) {
         ReplicaRuntime.Group group = openRepaired(number, opening);
         OpenParts parts = new OpenParts();
-        Open entry = new Open(new Replica(group, stateMachine, parts), group, parts);
+        Open entry = new Open(new Replica(group, stateMachine, parts), stateMachine, group, parts);
+        entry.replica.shareElectionThreads(elections);
         parts.add(group);
         parts.add(() -> open.remove(number, entry));
         open.put(number, entry);

@@ -188,6 +188,40 @@ class GroupsTest {
         assertThat(cluster.node(4).groups()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void eachStepOfAMoveCanBeRepeatedAfterARestart(String engine) throws IOException {
+        create(3);
+        cluster.add(7, engine, 1, 2);
+        join(cluster.submit(1, 7, "a"));
+        List<Member> before = cluster.members(1, 2);
+        // The leader has added the learner, whose node has not stored the group.
+        cluster.node(3).join(7, before, new Journal(), NodeCluster.PATIENCE);
+        cluster.node(3).remove(7);
+        cluster.node(3).join(7, before, new Journal(), NodeCluster.PATIENCE);
+        MembershipChange swap = new MembershipChange(versionAt(3), cluster.members(2, 3));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            cluster.stop(3);
+            cluster.reopen(3);
+            Journal state = cluster.newJournal(3, 7);
+            Replica joined = cluster.node(3).join(7, before, state, NodeCluster.PATIENCE);
+            assertThat(cluster.node(3).join(7, cluster.members(1), state, NodeCluster.PATIENCE))
+                    .isSameAs(joined);
+            cluster.node(3).changeMembers(7, swap, NodeCluster.PATIENCE);
+            cluster.stop(1);
+            cluster.reopen(1);
+            cluster.node(1).remove(7);
+        }
+        join(cluster.submit(3, 7, "b"));
+        assertThat(cluster.commandsAt(3, 7)).containsExactly("a", "b");
+        assertThat(cluster.replica(3, 7).engine().status().membership().members())
+                .isEqualTo(swap.members());
+        Journal used = new Journal();
+        used.skipTo(9);
+        assertThatThrownBy(() -> cluster.node(3).join(7, before, used, NodeCluster.PATIENCE))
+                .hasMessageContaining("open with another state machine");
+    }
+
     @Test
     void aNodeJoinsAfterAChangeOfEngine() throws IOException {
         create(4);

@@ -81,12 +81,9 @@ final class StoreNode implements AutoCloseable {
 
     /** Takes another node's place in a shard. After a failure, call it again. */
     synchronized void takeOver(int shard, NodeId from) {
-        if (!shards.containsKey(shard)) {
-            Shard state = new Shard();
-            shards.put(
-                    shard, new Open(state, node.join(shard, nodes, state, TIMEOUT).typed(state)));
-        }
-        Replica replica = node.replica(shard).orElseThrow();
+        Shard state = shards.containsKey(shard) ? shards.get(shard).state : new Shard();
+        Replica replica = node.join(shard, nodes, state, TIMEOUT);
+        shards.put(shard, new Open(state, replica.typed(state)));
         Membership now = replica.engine().status().membership();
         List<Member> next = new ArrayList<>(now.members());
         next.removeIf(member -> member.id().equals(from) || member.id().equals(self.id()));
