@@ -49,6 +49,9 @@ public final class Replica implements AutoCloseable {
     /** Empty without a {@link ReplicaRuntime}, and for a group of a {@link ReplicaNode}. */
     private final Optional<ReplicaRuntime.Gate> gate;
 
+    /** The threads of its {@link ReplicaNode}; null for a replica on its own. */
+    private volatile @Nullable ElectionThreads electionThreads;
+
     Replica(ReplicaRuntime.Group group, StateMachine stateMachine, OpenParts parts) {
         this.group = group;
         this.engine = group.engine();
@@ -265,6 +268,16 @@ public final class Replica implements AutoCloseable {
      */
     CompletionStage<ProposalResult> proposeToken() {
         return sessions.proposeBlank();
+    }
+
+    void shareElectionThreads(ElectionThreads ofNode) {
+        electionThreads = ofNode;
+    }
+
+    /** The threads for a new {@link Election}. */
+    ElectionThreads electionThreads() {
+        ElectionThreads shared = electionThreads;
+        return shared == null ? ElectionThreads.ofReplica(engine.status().node()) : shared;
     }
 
     /** The status of the links to all peers. */

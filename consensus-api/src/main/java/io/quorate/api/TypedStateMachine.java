@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.api.support.CommandBoundary;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -121,6 +122,7 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
 
     @Override
     public final void applyGroupTimer(String name) {
+        CommandBoundary.reach();
         lock.lock();
         try {
             beginChange();
@@ -201,6 +203,7 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
             beginChange();
             List<Bytes> encoded = new ArrayList<>(decisions.size());
             for (Decision decision : decisions) {
+                CommandBoundary.reach();
                 encoded.add(resultOf(decision));
                 lastApplied = decision.position();
             }

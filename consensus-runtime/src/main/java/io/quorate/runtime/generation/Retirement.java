@@ -17,6 +17,9 @@ final class Retirement {
 
     private static final long SNAPSHOT_RETRY_NANOS = 500_000_000L;
 
+    /** The further pause after a failed snapshot, which the engine retries by itself too. */
+    private static final long FAILED_RETRY_NANOS = 30_000_000_000L;
+
     /** How long the old engine keeps serving members that have not started the new generation. */
     private static final long GRACE_NANOS = 1_000_000_000L;
 
@@ -64,6 +67,13 @@ final class Retirement {
                 .allMatch(node -> peerGenerations.getOrDefault(node, 0) >= generation.number());
     }
 
+    private void onSnapshotEnded(long askedNanos, boolean hasFailed) {
+        isSnapshotting = false;
+        if (hasFailed && askedNanos == snapshotNanos) {
+            snapshotNanos += FAILED_RETRY_NANOS;
+        }
+    }
+
     private void requestSnapshot(RunningGeneration active, SealProposer seals, long nowNanos) {
         if (isSnapshotting || nowNanos - snapshotNanos < SNAPSHOT_RETRY_NANOS) {
             return;
@@ -74,7 +84,8 @@ final class Retirement {
             active.engine()
                     .snapshot()
                     .whenComplete(
-                            (position, failure) -> loop.execute(() -> isSnapshotting = false));
+                            (position, failure) ->
+                                    loop.execute(() -> onSnapshotEnded(nowNanos, failure != null)));
         } else {
             // No snapshot can be taken until a position of this generation is applied, so propose a
             // no-op.

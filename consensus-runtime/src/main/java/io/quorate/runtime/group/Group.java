@@ -88,6 +88,9 @@ public final class Group implements AutoCloseable {
             engine.addListener(change);
             addConcerns(change::concerns);
         }
+        StallConcern stalls = new StallConcern();
+        engine.addListener(stalls);
+        addConcerns(stalls::concerns);
     }
 
     private Digests newDigests(ReplicaSessions created) {

@@ -1,17 +1,23 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.CommandBoundary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.LongConsumer;
 
 /**
@@ -19,6 +25,10 @@ import java.util.function.LongConsumer;
  * together with its own data.
  */
 final class DurableSessions implements StateMachine {
+
+    /** The state machines whose transaction was left open when their replica was closed. */
+    private static final Set<DurableStateMachine> CUT_OFF =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private final DurableStateMachine state;
     private final SessionRows rows;
@@ -39,6 +49,11 @@ final class DurableSessions implements StateMachine {
             SessionRows rows,
             Deduplicator deduplicator,
             LongConsumer marker) {
+        if (CUT_OFF.contains(state)) {
+            throw new ConsensusError.Invalid(
+                            "this state machine has uncommitted commands of a closed replica; close it, and create a new one")
+                    .asException();
+        }
         this.marker = marker;
         this.state = state;
         this.rows = rows;
@@ -65,6 +80,7 @@ final class DurableSessions implements StateMachine {
     public List<Bytes> apply(List<Decision> decisions) {
         List<Bytes> results =
                 deduplicator.apply(decisions, own -> context.execute(own, this::execute));
+        reachBoundary();
         commit(decisions.get(decisions.size() - 1).position());
         return results;
     }
@@ -81,9 +97,19 @@ final class DurableSessions implements StateMachine {
     private List<Bytes> execute(List<Decision> decisions) {
         List<Bytes> results = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
+            reachBoundary();
             results.add(state.execute(decision));
         }
         return results;
+    }
+
+    private void reachBoundary() {
+        try {
+            CommandBoundary.reach();
+        } catch (ConsensusException closed) {
+            CUT_OFF.add(state);
+            throw closed;
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.CommandBoundary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -55,6 +56,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
         List<Bytes> results = deduplicator.apply(decisions, this);
         lastSessionCommand = decisions.get(decisions.size() - 1).position();
         if (state.lastApplied() < lastSessionCommand) {
+            CommandBoundary.reach();
             state.skipTo(lastSessionCommand);
         }
         return results;
@@ -62,6 +64,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
 
     @Override
     public List<Bytes> execute(List<Decision> decisions) {
+        CommandBoundary.reach();
         return deduplicator.context().execute(decisions, state::apply);
     }
 

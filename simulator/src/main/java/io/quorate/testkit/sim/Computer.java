@@ -20,6 +20,7 @@ public abstract class Computer {
     private long pausedUntil;
     private long syncDelayNanos;
     private long installNanos;
+    private long hangsUntil;
 
     Computer(World world, int index) {
         this.world = world;
@@ -66,6 +67,15 @@ public abstract class Computer {
 
     final long installNanos() {
         return installNanos;
+    }
+
+    /** Lets no task of a state machine that is submitted from now on end before {@code time}. */
+    final void hangUntil(long time) {
+        hangsUntil = time;
+    }
+
+    final long hangNanos() {
+        return Math.max(0, hangsUntil - world.timeline.now());
     }
 
     final long pausedUntil() {

@@ -35,6 +35,8 @@ final class RecoveryCheck {
             check(backlog);
         } else if (rule instanceof RecoveryRule.SlowInstall install) {
             check(install);
+        } else if (rule instanceof RecoveryRule.Hang hang) {
+            check(hang);
         }
     }
 
@@ -102,6 +104,38 @@ final class RecoveryCheck {
                         + " s, has not caught up under load",
                 rule.limit(),
                 () -> positionOf(follower) >= oracle.lastCommand());
+        isLoaded = false;
+    }
+
+    private void check(RecoveryRule.Hang rule) {
+        await("no node leads", cluster.options().convergence(), () -> leader() != null);
+        SimProcess hung = leader();
+        long end = world.timeline.now() + rule.hang().toNanos();
+        cluster.nodes().stream()
+                .filter(node -> rule.isEverywhere() || node.process() == hung)
+                .forEach(node -> node.hangUntil(end));
+        load(SECOND_NANOS / 100);
+        if (!rule.isEverywhere()) {
+            await(
+                    "a leader whose state machine hangs is not replaced",
+                    rule.limit(),
+                    () -> leader() != null && leader() != hung);
+        }
+        SimProcess leader = leader();
+        await(
+                "the hang does not end",
+                rule.hang(),
+                () -> {
+                    if (leader() != leader) {
+                        world.fail("leadership moves in vain during a hang" + cluster.describe());
+                    }
+                    return world.timeline.now() >= end;
+                });
+        long decided = oracle.lastCommand();
+        await(
+                "the nodes have not caught up after a hang",
+                rule.limit(),
+                () -> cluster.nodes().stream().allMatch(node -> positionOf(node) > decided));
         isLoaded = false;
     }
 

@@ -31,4 +31,14 @@ public sealed interface RecoveryRule {
      */
     record SlowInstall(Duration install, int writesPerSecond, Duration limit)
             implements RecoveryRule {}
+
+    /**
+     * The leader's state machine hangs while clients keep writing. Leadership must move once, to a
+     * node that applies. If all state machines hang, it must stay.
+     *
+     * @param hang how long the state machine hangs
+     * @param isEverywhere whether the followers' state machines hang too
+     * @param limit the time until another node leads, and until all have caught up after the hang
+     */
+    record Hang(Duration hang, boolean isEverywhere, Duration limit) implements RecoveryRule {}
 }

@@ -47,7 +47,8 @@ final class SimLanes implements Lanes {
     public void apply(Runnable task) {
         // A task that the background lane submits is always the installation of a snapshot, so add
         // the simulated duration of an installation.
-        apply.submit(task, background.running ? process.computer().installNanos() : 0);
+        long installNanos = background.running ? process.computer().installNanos() : 0;
+        apply.submit(task, installNanos + process.computer().hangNanos());
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.runtime.host.ProcessCrash;
+
 /** Unwinds the stack of a simulated process that crashes in the middle of a task. */
-final class SimulatedCrash extends Error {
+final class SimulatedCrash extends ProcessCrash {
 
     private static final long serialVersionUID = 1L;
 
     SimulatedCrash() {
-        super("the simulated process died", null, false, false);
+        super("the simulated process died");
     }
 }
