@@ -1,6 +1,7 @@
 package io.quorate.api;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -221,6 +222,27 @@ public sealed interface ConsensusError {
         @Override
         public String message() {
             return detail;
+        }
+    }
+
+    /**
+     * A command requires a version of the state machine that some members lack. It had no effect,
+     * and can be retried once they are upgraded.
+     *
+     * @param members those that have a lower version, or have never announced theirs
+     */
+    record VersionLacking(int required, List<NodeId> members) implements ConsensusError {
+        public VersionLacking {
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public String message() {
+            return "the command requires version "
+                    + required
+                    + " of the state machine, which the nodes "
+                    + members
+                    + " have not announced; start them with that version, or remove them";
         }
     }
 

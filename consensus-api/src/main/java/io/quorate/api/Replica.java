@@ -295,6 +295,14 @@ public final class Replica implements AutoCloseable {
         return group.concerns();
     }
 
+    /**
+     * The versions of the members' state machines, as far as this replica has applied the log.
+     * Never blocks.
+     */
+    public MemberVersions versions() {
+        return sessions.versions();
+    }
+
     /** The engine, for its status and its events. */
     public ConsensusEngine engine() {
         return engine;

@@ -242,6 +242,11 @@ public interface ReplicaRuntime {
         /** The error of the first {@link #fail}. */
         Optional<ConsensusError> failure();
 
+        /** As {@link Replica#versions}. */
+        default MemberVersions versions() {
+            throw NoSessions.MISSING.asException();
+        }
+
         /** See {@link Replica#writeProblem}. */
         default Optional<String> writeProblem() {
             return Optional.empty();

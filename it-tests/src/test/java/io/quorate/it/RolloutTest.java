@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.NodeId;
-import io.quorate.runtime.group.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,7 +55,7 @@ class RolloutTest {
     }
 
     private MemberVersions versionsAt(int id) {
-        return Group.of(group.replica(id)).sessions().orElseThrow().versions();
+        return group.replica(id).versions();
     }
 
     @ParameterizedTest

@@ -40,6 +40,7 @@ public final class CallFailures {
                     Map.entry(ConsensusError.StaleMembership.class, ErrorCode.UNAVAILABLE),
                     Map.entry(ConsensusError.Unsupported.class, ErrorCode.INVALID_UNSUPPORTED),
                     Map.entry(ConsensusError.Invalid.class, ErrorCode.INVALID_OPERATION),
+                    Map.entry(ConsensusError.VersionLacking.class, ErrorCode.INVALID_OPERATION),
                     Map.entry(ConsensusError.ApplyFailed.class, ErrorCode.UNAVAILABLE),
                     Map.entry(ConsensusError.Diverged.class, ErrorCode.DIVERGED),
                     Map.entry(ConsensusError.InvariantBroken.class, ErrorCode.UNAVAILABLE),

@@ -263,7 +263,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                 : running().versioning.propose(command);
     }
 
-    /** The versions of the members' state machines. */
+    @Override
     public MemberVersions versions() {
         return running().versioning.versions();
     }

@@ -93,12 +93,7 @@ final class VersionCheck {
                                                 < version)
                         .toList();
         if (!lacking.isEmpty()) {
-            throw new ConsensusError.Invalid(
-                            "the command requires version "
-                                    + version
-                                    + ", which these nodes lack: "
-                                    + lacking)
-                    .asException();
+            throw new ConsensusError.VersionLacking(version, lacking).asException();
         }
         if (members.stream().allMatch(member -> table.versionOf(member) >= version)) {
             return Optional.of(true);

@@ -28,6 +28,7 @@ public record NodeStop(ConsensusError error) {
                     Map.entry(ConsensusError.StaleMembership.class, true),
                     Map.entry(ConsensusError.Unsupported.class, true),
                     Map.entry(ConsensusError.Invalid.class, true),
+                    Map.entry(ConsensusError.VersionLacking.class, true),
                     Map.entry(ConsensusError.ApplyFailed.class, true),
                     Map.entry(ConsensusError.Diverged.class, false),
                     Map.entry(ConsensusError.InvariantBroken.class, true),
