@@ -19,6 +19,7 @@ final class NodeMeters {
     private final MeterFactory meters;
     private final NodeSampler sampler;
     private final KeyedMeters<NodeId> peers;
+    private final ConcernMeters concerns;
     private final List<Meter> fixed = new ArrayList<>();
 
     NodeMeters(MeterRegistry registry, Tags tags, ReplicaNode node) {
@@ -30,6 +31,7 @@ final class NodeMeters {
                         node,
                         registry.config().clock(),
                         sample -> ForkJoinPool.commonPool().execute(() -> update(sample)));
+        concerns = new ConcernMeters(meters, () -> sampler.sample().concernsByKind());
         bindStatus();
         NodeSampler.COUNTERS.forEach(this::bindCounter);
         update(sampler.sample());
@@ -85,5 +87,6 @@ final class NodeMeters {
     void close() {
         fixed.forEach(meters.registry()::remove);
         peers.close();
+        concerns.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.micrometer;
 
 import io.micrometer.core.instrument.Clock;
+import io.quorate.api.Concern;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeStatus;
 import io.quorate.api.PeerLink;
@@ -44,7 +45,8 @@ final class NodeSampler {
             NodeStatus status,
             List<PeerLink> links,
             long applyLagMax,
-            Map<String, Long> counters) {}
+            Map<String, Long> counters,
+            Map<String, Long> concernsByKind) {}
 
     private final ReplicaNode node;
     private final Clock clock;
@@ -86,7 +88,14 @@ final class NodeSampler {
             applyLagMax = Math.max(applyLagMax, status.decided() - status.applied());
         }
         counted = present;
-        return new Sample(node.status(), node.links(), applyLagMax, Map.copyOf(sums));
+        List<Concern> concerns =
+                replicas.stream().flatMap(replica -> replica.concerns().stream()).toList();
+        return new Sample(
+                node.status(),
+                node.links(),
+                applyLagMax,
+                Map.copyOf(sums),
+                ConcernMeters.countByKind(concerns));
     }
 
     private long[] addToSums(Replica replica) {

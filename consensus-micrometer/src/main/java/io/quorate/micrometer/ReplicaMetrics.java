@@ -23,7 +23,7 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
 
     private final Replica replica;
     private final Tags tags;
-    private final List<ReplicaMeters> bound = new CopyOnWriteArrayList<>();
+    private final List<Runnable> closers = new CopyOnWriteArrayList<>();
 
     /** Creates the metrics of a replica, without tags. */
     public ReplicaMetrics(Replica replica) {
@@ -39,7 +39,12 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
     @Override
     public void bindTo(MeterRegistry registry) {
         ReplicaMeters meters = new ReplicaMeters(registry, tags, new Source(replica));
-        bound.add(meters);
+        ConcernMeters concerns =
+                new ConcernMeters(
+                        new MeterFactory(registry, "quorate.", tags),
+                        () -> ConcernMeters.countByKind(replica.concerns()));
+        closers.add(meters::close);
+        closers.add(concerns::close);
         replica.engine().addListener(event -> meters.update());
         meters.update();
     }
@@ -47,7 +52,8 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
     /** Removes the meters from their registries, so that another replica can take their names. */
     @Override
     public void close() {
-        bound.forEach(ReplicaMeters::close);
+        closers.forEach(Runnable::run);
+        closers.clear();
     }
 
     private record Source(Replica replica) implements MeterSource {

@@ -17,8 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * new ReplicaNodeMetrics(node).bindTo(registry);
  * }</pre>
  *
- * <p>Values are up to a second old, and reading them wakes no group. The meters of a new peer
- * appear once the others have been read again.
+ * <p>Values are up to a second old, and reading them wakes no group. The meters of a new peer or a
+ * new kind of concern appear once the others have been read again.
  */
 public final class ReplicaNodeMetrics implements MeterBinder, AutoCloseable {
 
@@ -46,5 +46,6 @@ public final class ReplicaNodeMetrics implements MeterBinder, AutoCloseable {
     @Override
     public void close() {
         bound.forEach(NodeMeters::close);
+        bound.clear();
     }
 }
