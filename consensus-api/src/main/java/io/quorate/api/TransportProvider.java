@@ -19,7 +19,8 @@ public interface TransportProvider extends Provider {
 
     /**
      * Finds files named in the settings that the node {@code self} cannot read or use, such as
-     * another node's certificate. Reads the files, but keeps nothing open.
+     * another node's certificate, and libraries that are too old. Reads the files, but keeps
+     * nothing open.
      */
     default List<SettingProblem> fileProblems(Settings settings, ClusterId cluster, NodeId self) {
         return List.of();

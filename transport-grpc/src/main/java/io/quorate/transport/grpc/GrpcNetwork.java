@@ -31,12 +31,21 @@ final class GrpcNetwork implements Network {
 
     @Override
     public Running start(HostPort address, Inbound inbound) {
+        GrpcLibraries.warnIfMixed();
+        try {
+            return listen(address, inbound);
+        } catch (LinkageError e) {
+            throw GrpcLibraries.mismatch(e);
+        }
+    }
+
+    private Running listen(HostPort address, Inbound inbound) {
         GrpcThreads threads = new GrpcThreads(inbound.local());
         GrpcContext context = new GrpcContext(inbound.local(), tls, threads);
         try {
             PeerServer server = new PeerServer(context, address, inbound, flowWindowBytes);
             return new Started(context, server, scheduleReload(context));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             threads.close(System.nanoTime() + TimeUnit.SECONDS.toNanos(2));
             throw e;
         }

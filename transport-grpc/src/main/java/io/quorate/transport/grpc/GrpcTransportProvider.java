@@ -65,7 +65,8 @@ public final class GrpcTransportProvider implements TransportProvider {
 
     @Override
     public List<SettingProblem> fileProblems(Settings settings, ClusterId cluster, NodeId self) {
-        return NetSettings.fileProblems(settings, cluster, self);
+        List<SettingProblem> tooOld = GrpcLibraries.problems(NetSettings.usesTls(settings));
+        return tooOld.isEmpty() ? NetSettings.fileProblems(settings, cluster, self) : tooOld;
     }
 
     @Override

@@ -229,7 +229,8 @@ public record NetSettings(
         return !compression.equals(NONE);
     }
 
-    private static boolean usesTls(Settings settings) {
+    /** Whether the settings name any file for TLS. */
+    public static boolean usesTls(Settings settings) {
         return !settings.text(TLS_CERTIFICATE).isEmpty()
                 || !settings.text(TLS_KEY).isEmpty()
                 || !settings.text(TLS_TRUST).isEmpty();

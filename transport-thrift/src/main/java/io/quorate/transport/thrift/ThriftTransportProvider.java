@@ -12,13 +12,18 @@ import io.quorate.api.Settings;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportProvider;
+import io.quorate.api.library.Library;
 import io.quorate.transport.net.NetSettings;
 import io.quorate.transport.net.NetTransport;
 import java.util.List;
 import java.util.Optional;
+import org.apache.thrift.TConfiguration;
 
 /** Creates transports over Thrift. Addresses are {@code host:port}. */
 public final class ThriftTransportProvider implements TransportProvider {
+
+    private static final Library THRIFT =
+            new Library("Thrift", "0.14", List.of("org.apache.thrift.TException"));
 
     @Override
     public String name() {
@@ -47,7 +52,9 @@ public final class ThriftTransportProvider implements TransportProvider {
 
     @Override
     public List<SettingProblem> fileProblems(Settings settings, ClusterId cluster, NodeId self) {
-        return NetSettings.fileProblems(settings, cluster, self);
+        return THRIFT.problem("the transport thrift", () -> TConfiguration.class)
+                .map(List::of)
+                .orElseGet(() -> NetSettings.fileProblems(settings, cluster, self));
     }
 
     @Override
