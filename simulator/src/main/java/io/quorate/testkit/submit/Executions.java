@@ -1,18 +1,21 @@
 package io.quorate.testkit.submit;
 
 import io.quorate.api.Bytes;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The results and states that the application's state machines produced by executing commands in
- * one world (one simulated run). The first execution of a position is the reference for all later
- * ones, on other replicas and after restarts.
+ * one world (one simulated run). The first execution of a step is the reference for all later ones,
+ * on other replicas and after restarts.
  */
 final class Executions {
 
@@ -21,60 +24,141 @@ final class Executions {
      */
     static final int PROPOSED = 0;
 
-    /**
-     * One execution of a command by a state machine.
-     *
-     * @param state the state after the command; null unless the command was the last of its batch
-     */
-    record Execution(long position, Bytes result, @Nullable StateFields state) {}
+    /** A timer with a longer delay is taken to mean never. */
+    private static final Duration TIMER_MAX = Duration.ofDays(10 * 366);
 
+    /**
+     * A place in the order of executions.
+     *
+     * @param timer 0 for a command; the timers that share a position count from 1
+     */
+    record Step(long position, int timer) {}
+
+    /** What a state machine has executed. */
+    sealed interface Cause {
+        record Command(Bytes numbered) implements Cause {}
+
+        record Timer(String name) implements Cause {}
+    }
+
+    /**
+     * One execution by a state machine.
+     *
+     * @param clockRead where the state machine has read a clock since its previous batch
+     */
+    record Execution(
+            Step step,
+            Cause cause,
+            Bytes result,
+            Supplier<String> shownResult,
+            List<TimerChange> timers,
+            Optional<String> clockRead) {
+
+        long position() {
+            return step.position;
+        }
+    }
+
+    private final Commands commands;
     private final Consumer<String> violations;
-    private final Map<Long, Execution> byPosition = new HashMap<>();
+    private final Map<Step, Execution> firsts = new HashMap<>();
+    private final Map<Step, StateFields> states = new HashMap<>();
     private final Map<Integer, Execution> byRequest = new HashMap<>();
     private final Set<Integer> refused = new HashSet<>();
+    private Duration longestTimer = Duration.ZERO;
 
-    Executions(Consumer<String> violations) {
+    Executions(Commands commands, Consumer<String> violations) {
+        this.commands = commands;
         this.violations = violations;
     }
 
-    void add(int request, Execution execution) {
-        Execution first = byPosition.putIfAbsent(execution.position, execution);
-        if (first != null) {
-            compare(first, execution);
-            if (first.state == null) {
-                byPosition.put(execution.position, execution);
+    /**
+     * @param state the state after the execution; null unless it was the last of its batch
+     */
+    void add(Execution execution, @Nullable StateFields state) {
+        Execution first = firsts.putIfAbsent(execution.step, execution);
+        StateFields firstState = state == null ? null : states.putIfAbsent(execution.step, state);
+        if (first == null) {
+            addFirst(execution);
+            return;
+        }
+        difference(first, execution)
+                .or(
+                        () ->
+                                state == null || firstState == null
+                                        ? Optional.empty()
+                                        : firstState.differenceTo(state))
+                .ifPresent(text -> violations.accept(explain(first, execution, text)));
+    }
+
+    private void addFirst(Execution execution) {
+        for (TimerChange change : execution.timers) {
+            if (change.delay().compareTo(longestTimer) > 0
+                    && change.delay().compareTo(TIMER_MAX) <= 0) {
+                longestTimer = change.delay();
             }
-        } else if (request != PROPOSED) {
+        }
+        if (execution.cause instanceof Cause.Command command
+                && Commands.requestOf(command.numbered) != PROPOSED) {
+            int request = Commands.requestOf(command.numbered);
             Execution earlier = byRequest.putIfAbsent(request, execution);
             if (earlier != null) {
                 violations.accept(
                         "request "
                                 + request
                                 + " is applied twice, at positions "
-                                + earlier.position
+                                + earlier.position()
                                 + " and "
-                                + execution.position);
+                                + execution.position());
             }
             checkNotRefused(request);
         }
     }
 
-    private void compare(Execution first, Execution later) {
-        Optional<String> difference =
-                first.state == null || later.state == null
-                        ? Optional.empty()
-                        : first.state.differenceTo(later.state);
-        if (difference.isEmpty() && !first.result.equals(later.result)) {
-            difference =
-                    Optional.of("the result is " + later.result + " instead of " + first.result);
+    private Optional<String> difference(Execution first, Execution later) {
+        if (!first.cause.equals(later.cause)) {
+            return Optional.of("another replica executes " + show(later.cause) + " instead");
         }
-        difference.ifPresent(
-                text ->
-                        violations.accept(
-                                "the state machine is not deterministic: after the same commands up to position "
-                                        + first.position
-                                        + ", "
-                                        + text));
+        if (!first.result.equals(later.result)) {
+            String expected = first.shownResult.get();
+            String actual = later.shownResult.get();
+            return Optional.of(
+                    actual.equals(expected)
+                            ? "the result "
+                                    + actual
+                                    + " is encoded as "
+                                    + later.result
+                                    + " instead of "
+                                    + first.result
+                            : "the result is " + actual + " instead of " + expected);
+        }
+        return Set.copyOf(first.timers).equals(Set.copyOf(later.timers))
+                ? Optional.empty()
+                : Optional.of("the timers are " + later.timers + " instead of " + first.timers);
+    }
+
+    private String explain(Execution first, Execution later, String difference) {
+        return "the state machine is not deterministic: after "
+                + show(first.cause)
+                + " at position "
+                + first.position()
+                + ", "
+                + difference
+                + later.clockRead
+                        .or(first::clockRead)
+                        .map(place -> "; it has read a clock at " + place)
+                        .orElse("");
+    }
+
+    private String show(Cause cause) {
+        return cause instanceof Cause.Command command
+                ? "the command " + commands.show(Commands.withoutNumber(command.numbered))
+                : "the timer '" + ((Cause.Timer) cause).name + "'";
+    }
+
+    /** The longest delay of any timer so far, up to {@link #TIMER_MAX}. */
+    Duration longestTimer() {
+        return longestTimer;
     }
 
     /** Checks the result that a client has received, and returns the position of its command. */
@@ -83,7 +167,7 @@ final class Executions {
         if (execution == null || !execution.result.equals(result)) {
             violations.accept("request " + request + " has a result that its command did not have");
         }
-        return execution == null ? 0 : execution.position;
+        return execution == null ? 0 : execution.position();
     }
 
     /**

@@ -18,7 +18,7 @@ final class Requests {
      */
     record Request(int number, @Nullable String key, Bytes command) {}
 
-    private final Subject<?> subject;
+    private final Commands commands;
     private final Executions executions;
     private final boolean usesKeys;
     private final List<Request> keyed = new ArrayList<>();
@@ -26,8 +26,8 @@ final class Requests {
     private int results;
     private long acknowledged;
 
-    Requests(Subject<?> subject, Executions executions, boolean usesKeys) {
-        this.subject = subject;
+    Requests(Commands commands, Executions executions, boolean usesKeys) {
+        this.commands = commands;
         this.executions = executions;
         this.usesKeys = usesKeys;
     }
@@ -43,7 +43,7 @@ final class Requests {
         count++;
         boolean hasKey = usesKeys && random.chance(KEYED_SHARE);
         Request request =
-                new Request(count, hasKey ? "key-" + count : null, subject.command(count, random));
+                new Request(count, hasKey ? "key-" + count : null, commands.draw(count, random));
         if (hasKey) {
             keyed.add(request);
         }

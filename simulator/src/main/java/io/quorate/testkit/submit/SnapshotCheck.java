@@ -1,7 +1,10 @@
 package io.quorate.testkit.submit;
 
+import io.quorate.api.GroupContext;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.VersionedStateMachine;
+import io.quorate.testkit.skew.Skew;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,25 +24,35 @@ final class SnapshotCheck<S extends StateMachine> implements AutoCloseable {
      */
     private final S copy;
 
+    private final StateMachine callsOfCopy;
+
     SnapshotCheck(Subject<S> subject, Consumer<String> violations) {
         this.subject = subject;
         this.violations = violations;
-        this.copy = subject.machines().get();
+        // Any replica may load the snapshot of any other.
+        Skew skew = subject.skew(1);
+        this.copy = skew.apply(subject.machines()::get);
+        this.callsOfCopy = Forwarding.skewed(copy, skew);
+    }
+
+    void attach(GroupContext context) {
+        ((VersionedStateMachine) callsOfCopy).attachGroupContext(context);
     }
 
     /**
      * Checks that a snapshot restores the state at the time of its capture, even if {@code change}
      * modifies the state machine before the snapshot is written. This can happen on a replica.
      *
+     * @param calls makes the calls of {@code machine}
      * @return the result of {@code change}
      */
-    <T> T around(S machine, Supplier<T> change) {
+    <T> T around(S machine, StateMachine calls, Supplier<T> change) {
         StateFields before = subject.stateOf(machine);
-        try (StateSnapshot snapshot = machine.prepareSnapshot()) {
+        try (StateSnapshot snapshot = calls.prepareSnapshot()) {
             T result = change.get();
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             snapshot.writeTo(out);
-            copy.restore(snapshot.position(), new ByteArrayInputStream(out.toByteArray()));
+            callsOfCopy.restore(snapshot.position(), new ByteArrayInputStream(out.toByteArray()));
             before.differenceTo(subject.stateOf(copy))
                     .ifPresent(
                             text ->
@@ -57,6 +70,6 @@ final class SnapshotCheck<S extends StateMachine> implements AutoCloseable {
 
     @Override
     public void close() {
-        copy.close();
+        callsOfCopy.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.testkit.submit;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.GroupContext;
 import io.quorate.api.TypedStateMachine;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -60,7 +61,19 @@ record StateFields(SortedMap<String, String> byName) {
     }
 
     private String shown(String name) {
-        String text = byName.getOrDefault(name, "missing");
+        return shortened(byName.getOrDefault(name, "missing"));
+    }
+
+    /** Shows a value by its {@code toString}, or by its contents if it has none of its own. */
+    static String show(@Nullable Object value) {
+        String own = String.valueOf(value);
+        return shortened(
+                value != null && own.startsWith(value.getClass().getName() + "@")
+                        ? text(value, Collections.newSetFromMap(new IdentityHashMap<>()))
+                        : own.strip().replaceAll("\\s*\n\\s*", " "));
+    }
+
+    private static String shortened(String text) {
         return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "…";
     }
 
@@ -117,6 +130,9 @@ record StateFields(SortedMap<String, String> byName) {
     private static String contents(Object value, Set<Object> path) {
         if (value instanceof Bytes bytes) {
             return bytes.toHex();
+        }
+        if (value instanceof GroupContext) {
+            return "";
         }
         if (value instanceof Map<?, ?> map) {
             return join(

@@ -22,9 +22,27 @@ import java.util.function.Supplier;
  * StateMachineCheck.of(Counter::new, random -> random.nextLong(100)).check();
  * }</pre>
  *
- * <p>The check fails if replicas differ in a result or a field after the same commands, or a
- * snapshot does not restore every field. Mark fields that are not part of the state {@code
+ * <p>The check fails if replicas differ in a result, a field or a timer after the same commands, or
+ * a snapshot does not restore every field. Mark fields that are not part of the state {@code
  * transient}, or say what to compare with {@link #comparing}. Commands may have up to 3,900 bytes.
+ *
+ * <p>Each replica has its own clocks, which are decades apart: {@code System.currentTimeMillis} and
+ * {@code nanoTime}, and all of {@code java.time}, {@code Date} and {@code Calendar}. It also has
+ * its own order of {@code Set.of} and {@code Map.of}. For that, the check loads an agent into the
+ * JVM, of which Java 21 and later warn unless {@code -XX:+EnableDynamicAgentLoading} is set. Other
+ * threads and the rest of the test keep the real time. In half of the simulations, the group's time
+ * leaps ahead, so that timers of up to ten years fire.
+ *
+ * <p>The check sees only what the drawn commands bring about. It does not find:
+ *
+ * <ul>
+ *   <li>a clock that is read on another thread, in native code, by a database server, or through a
+ *       method reference to {@code System} that was created before the JVM's first check;
+ *   <li>a value that a static field takes once, such as the time of the start;
+ *   <li>the order of a {@code HashMap} or {@code HashSet} of enums, which differs between JVMs; use
+ *       an {@code EnumMap} or {@code EnumSet};
+ *   <li>a dependence on the default time zone, the locale, or the environment.
+ * </ul>
  *
  * @param <S> the state machine's class
  */
@@ -49,7 +67,9 @@ public final class StateMachineCheck<S extends StateMachine> {
     public static <C, S extends TypedStateMachine<C, ?>> StateMachineCheck<S> of(
             Supplier<S> machines, Function<Random, ? extends C> commands) {
         S encoder = machines.get();
-        return ofBytes(machines, random -> encoder.encodeCommand(commands.apply(random)));
+        return drawing(
+                machines,
+                commands.andThen(command -> checked(command, encoder.encodeCommand(command))));
     }
 
     /**
@@ -58,20 +78,21 @@ public final class StateMachineCheck<S extends StateMachine> {
      */
     public static <S extends StateMachine> StateMachineCheck<S> ofBytes(
             Supplier<S> machines, Function<Random, Bytes> commands) {
-        return new StateMachineCheck<>(
-                new Subject<>(
-                        machines,
-                        machine -> machine,
-                        commands.andThen(StateMachineCheck::checkSize)));
+        return drawing(machines, commands.andThen(command -> checked(command, command)));
     }
 
-    private static Bytes checkSize(Bytes command) {
+    private static <S extends StateMachine> StateMachineCheck<S> drawing(
+            Supplier<S> machines, Function<Random, Subject.Command> commands) {
+        return new StateMachineCheck<>(new Subject<>(machines, machine -> machine, commands, true));
+    }
+
+    private static Subject.Command checked(Object value, Bytes command) {
         if (command.size() > COMMAND_BYTES_MAX) {
             throw new ConsensusError.TooLarge(
                             "a simulated command", command.size(), COMMAND_BYTES_MAX)
                     .asException();
         }
-        return command;
+        return new Subject.Command(value, command);
     }
 
     /**
@@ -79,7 +100,15 @@ public final class StateMachineCheck<S extends StateMachine> {
      * fields.
      */
     public StateMachineCheck<S> comparing(Function<? super S, ?> view) {
-        return new StateMachineCheck<>(new Subject<>(subject.machines(), view, subject.commands()));
+        return new StateMachineCheck<>(subject.withView(view));
+    }
+
+    /**
+     * Returns this check with the real clock and one order of sets for all replicas, and without an
+     * agent. Use it if a library below the state machine cannot bear a wrong clock.
+     */
+    public StateMachineCheck<S> withOneClock() {
+        return new StateMachineCheck<>(subject.withoutSkew());
     }
 
     /** Runs ten simulations, each with its own seed; see {@link #check(long, int)}. */
@@ -101,7 +130,7 @@ public final class StateMachineCheck<S extends StateMachine> {
         List<SimulatedEngine> engines = engines();
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
             SimulatedEngine engine = engines.get(Math.floorMod(seed, engines.size()));
-            try (SubmitWorld world = world(seed)) {
+            try (SubmitWorld world = new SubmitWorld(subject, seed)) {
                 Optional<String> failure =
                         engine.simulation(seed, THREE_NODES)
                                 .running(() -> world)
@@ -126,9 +155,9 @@ public final class StateMachineCheck<S extends StateMachine> {
 
     /**
      * The state machine and its clients for one seed, to run in a {@link Simulation} that the
-     * caller sets up.
+     * caller sets up. Its replicas share {@linkplain #withOneClock one clock}.
      */
     public SubmitWorld world(long seed) {
-        return new SubmitWorld(subject, seed);
+        return new SubmitWorld(subject.withoutSkew(), seed);
     }
 }

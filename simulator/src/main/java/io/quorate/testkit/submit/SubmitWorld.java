@@ -6,6 +6,7 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
+import io.quorate.api.VersionedStateMachine;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -24,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  * StateMachineCheck#world}, pass it to {@link Simulation#running}, and close it afterwards.
  *
  * <p>Depending on the seed, the third node's wall clock is days ahead or behind, or all clocks jump
- * ahead so that the sessions expire.
+ * ahead so that the sessions expire. They may also leap past the timers of the state machine.
  */
 public final class SubmitWorld implements SimServer, AutoCloseable {
 
     private static final long START_MILLIS = 1_700_000_000_000L;
     private static final long JUMP_MILLIS = TimeUnit.DAYS.toMillis(2);
     private static final long JUMP_AT_MILLIS = 2_000;
+    private static final long LEAP_EVERY_MILLIS = 1_000;
     private static final EngineLimits ENGINE_LIMITS =
             new EngineLimits(4_000, 256, 1 << 20, 256, Duration.ofSeconds(2));
     private static final SubmitLimits LIMITS =
@@ -45,19 +47,36 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
 
     private final Subject<?> subject;
     private final Clocks clocks;
-    private final Executions executions = new Executions(this::fail);
-    private final Requests requests;
+    private final boolean leapsToTimers;
+    private final Commands commands;
+    private final Executions executions;
     private final List<SubmittingProcess> processes = new ArrayList<>();
     private final List<Runnable> closers = new ArrayList<>();
+    private @Nullable Requests requests;
     private @Nullable SimHost anyHost;
+    private long leaptMillis;
+    private long nextLeapAtMillis = LEAP_EVERY_MILLIS;
 
     SubmitWorld(Subject<?> subject, long seed) {
         this.subject = subject;
         this.clocks =
                 Clocks.values()[new SimRandom(seed).split("clocks").below(Clocks.values().length)];
-        // Use no idempotency keys if all clocks jump: the keys would expire, so a repeated request
-        // would correctly be applied again.
-        this.requests = new Requests(subject, executions, clocks != Clocks.ALL_JUMP);
+        // Engines take turns by the seed, and each must meet both kinds of world.
+        this.leapsToTimers = Math.floorMod(seed, 4) < 2;
+        this.commands = new Commands(subject);
+        this.executions = new Executions(commands, this::fail);
+    }
+
+    private Requests requests(VersionedStateMachine machine) {
+        if (requests == null) {
+            // Use no idempotency keys if all clocks jump: the keys would expire, so a repeated
+            // request would correctly be applied again.
+            boolean jumps =
+                    clocks == Clocks.ALL_JUMP
+                            || (leapsToTimers && machine.stateMachineVersion() > 0);
+            requests = new Requests(commands, executions, !jumps);
+        }
+        return requests;
     }
 
     private void fail(String rule) {
@@ -72,7 +91,7 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     private <S extends StateMachine> StateMachine probeWithSnapshots(Subject<S> typed) {
         SnapshotCheck<S> snapshots = new SnapshotCheck<>(typed, this::fail);
         closers.add(snapshots::close);
-        return owned(Probe.of(typed, executions, snapshots));
+        return owned(Probe.of(typed, 0, executions, snapshots));
     }
 
     private StateMachine owned(StateMachine machine) {
@@ -83,13 +102,13 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     @Override
     public Instance boot(SimHost host) {
         anyHost = host;
-        EngineContext context =
-                host.context(owned(Probe.of(subject, executions, null)), ENGINE_LIMITS);
+        Probe<?> probe = Probe.of(subject, host.id().value(), executions, null);
+        EngineContext context = host.context(owned(probe), ENGINE_LIMITS);
         SubmittingProcess process =
                 new SubmittingProcess(
                         host,
                         new ReplicaSessions(context, LIMITS, host.lanes(), () -> wallMillis(host)),
-                        requests);
+                        requests(probe));
         processes.add(process);
         return process;
     }
@@ -103,7 +122,16 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
                     case THIRD_BEHIND -> isThird ? -JUMP_MILLIS : 0;
                     case ALL_JUMP -> host.worldMillis() >= JUMP_AT_MILLIS ? JUMP_MILLIS : 0;
                 };
-        return START_MILLIS + host.worldMillis() + error;
+        return START_MILLIS + host.worldMillis() + error + leap(host);
+    }
+
+    /** How far all clocks have leapt so that timers fire. */
+    private long leap(SimHost host) {
+        if (leapsToTimers && host.worldMillis() >= nextLeapAtMillis && !host.haveFaultsStopped()) {
+            nextLeapAtMillis = host.worldMillis() + LEAP_EVERY_MILLIS;
+            leaptMillis += executions.longestTimer().toMillis();
+        }
+        return leaptMillis;
     }
 
     @Override
@@ -113,7 +141,7 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
 
     @Override
     public Bytes command(SimRandom random, long nowMillis) {
-        return subject.command(Executions.PROPOSED, random);
+        return commands.draw(Executions.PROPOSED, random);
     }
 
     @Override
@@ -135,7 +163,7 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
 
     /** The number of submitted commands whose results have reached their clients. */
     public int results() {
-        return requests.results();
+        return requests == null ? 0 : requests.results();
     }
 
     /** Closes the application's state machines. */

@@ -1,0 +1,55 @@
+package io.quorate.testkit.submit;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.CommandFailedException;
+import io.quorate.api.StateMachine;
+import io.quorate.api.TypedStateMachine;
+import io.quorate.testkit.sim.SimRandom;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+
+/** Draws the commands of one world, and shows them and their results as the application's types. */
+final class Commands {
+
+    private final Subject<?> subject;
+    private final Map<Bytes, Object> drawn = new HashMap<>();
+
+    Commands(Subject<?> subject) {
+        this.subject = subject;
+    }
+
+    /** Draws a command, and prefixes it with the number of its request. */
+    Bytes draw(int request, SimRandom random) {
+        Subject.Command command = subject.commands().apply(new Random(random.nextLong()));
+        drawn.put(command.bytes(), command.value());
+        byte[] number = ByteBuffer.allocate(Integer.BYTES).putInt(request).array();
+        return Bytes.wrap(number).concat(command.bytes());
+    }
+
+    static int requestOf(Bytes numbered) {
+        return numbered.asByteBuffer().getInt();
+    }
+
+    static Bytes withoutNumber(Bytes numbered) {
+        return numbered.slice(Integer.BYTES, numbered.size());
+    }
+
+    String show(Bytes command) {
+        return StateFields.show(drawn.getOrDefault(command, command));
+    }
+
+    static String showResult(StateMachine machine, Bytes result) {
+        try {
+            return StateFields.show(
+                    machine instanceof TypedStateMachine<?, ?> typed
+                            ? typed.decodeResult(result)
+                            : result);
+        } catch (CommandFailedException e) {
+            return "the exception " + e.type() + " (" + e.getMessage() + ")";
+        } catch (RuntimeException e) {
+            return result + " (" + e + ")";
+        }
+    }
+}
