@@ -62,6 +62,7 @@
     <module>process</module>
     <module>consensus-micrometer</module>
     <module>consensus-admin</module>
+    <module>shaded</module>
     <module>spring-boot-starter</module>
     <module>bench</module>
     <module>server</module>
@@ -176,6 +177,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>admin-protocol</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-shaded</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>
@@ -524,6 +530,10 @@
         <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.7.1</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>

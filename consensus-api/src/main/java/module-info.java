@@ -5,6 +5,7 @@ module io.quorate.api {
     requires static transitive org.jspecify;
 
     exports io.quorate.api;
+    exports io.quorate.api.library;
     exports io.quorate.api.session;
     exports io.quorate.api.support;
 

@@ -2,6 +2,7 @@
 module io.quorate.simulator {
     requires transitive io.quorate.api;
     requires transitive io.quorate.runtime;
+    requires java.instrument;
     requires java.management;
     requires static transitive org.jspecify;
 

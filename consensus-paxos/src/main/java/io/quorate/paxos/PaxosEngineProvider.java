@@ -13,12 +13,14 @@ import io.quorate.api.RecordSummary;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.api.library.Library;
 import io.quorate.paxos.core.NewGroup;
 import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.PaxosCore;
 import io.quorate.paxos.core.PaxosLogFormat;
 import io.quorate.paxos.core.PaxosMessage;
 import io.quorate.paxos.core.RecordText;
+import io.quorate.paxos.v1.PaxosEnvelope;
 import io.quorate.runtime.core.LeaseSettings;
 import io.quorate.runtime.host.EngineSpec;
 import io.quorate.runtime.host.ReplicaEngine;
@@ -84,7 +86,9 @@ public final class PaxosEngineProvider implements EngineProvider {
 
     @Override
     public List<SettingProblem> problems(Settings settings, Membership members) {
-        return PaxosSettings.problems(settings, members);
+        return Library.protobufProblem(name(), members, () -> PaxosEnvelope.getDefaultInstance())
+                .map(List::of)
+                .orElseGet(() -> PaxosSettings.problems(settings, members));
     }
 
     @Override

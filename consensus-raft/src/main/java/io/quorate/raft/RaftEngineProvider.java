@@ -12,12 +12,14 @@ import io.quorate.api.RecordSummary;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.api.library.Library;
 import io.quorate.raft.core.NewGroup;
 import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;
 import io.quorate.raft.core.RaftLogFormat;
 import io.quorate.raft.core.RaftMessage;
 import io.quorate.raft.core.RecordText;
+import io.quorate.raft.v1.RaftEnvelope;
 import io.quorate.runtime.core.LeaseSettings;
 import io.quorate.runtime.host.EngineSpec;
 import io.quorate.runtime.host.ReplicaEngine;
@@ -76,6 +78,13 @@ public final class RaftEngineProvider implements EngineProvider {
     @Override
     public List<SettingProblem> problems(Settings settings) {
         return RaftSettings.problems(settings);
+    }
+
+    @Override
+    public List<SettingProblem> problems(Settings settings, Membership members) {
+        return Library.protobufProblem(name(), members, () -> RaftEnvelope.getDefaultInstance())
+                .stream()
+                .toList();
     }
 
     @Override
