@@ -24,11 +24,12 @@ import picocli.CommandLine.Option;
             "Its number must never have been used in this cluster.",
             "In a cluster of 'quorate up', leave out the addresses: this command then chooses"
                     + " ports, updates the config and the certificates, and starts the node.",
-            "Otherwise start the node first, with a config that lists it with role = \"learner\""
-                    + " beside the current members."
+            "Otherwise start the node first, with the current members and itself in its list; in a"
+                    + " server's config, with role = \"learner\"."
         },
         footer = {
             "  quorate cluster add 4 --voter",
+            "  quorate cluster add 4 --address host4:7100 --voter --endpoints localhost:7200",
             "  quorate cluster add 4 --address localhost:7382 --client-address localhost:50054",
             "  quorate cluster add 4 --address localhost:7382 --client-address localhost:50054"
                     + " --voter"
@@ -45,7 +46,7 @@ final class ClusterAddCommand extends MemberChangeCommand {
     @Option(
             names = "--client-address",
             paramLabel = "HOST:PORT",
-            description = "Its address for clients.")
+            description = "Its address for clients; an application needs none.")
     private String clientAddress = "";
 
     @Option(names = "--voter", description = "Waits until it has caught up, then lets it vote.")

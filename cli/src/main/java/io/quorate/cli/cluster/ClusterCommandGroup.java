@@ -11,14 +11,16 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "cluster",
         description = {
-            "Inspects and administers a running cluster.",
-            "Commands that change something need nodes whose config allows it: see 'quorate"
+            "Inspects and administers a running cluster: key-value servers, or the group of an"
+                    + " application, through the admin port of any replica.",
+            "Servers allow changes only if their config does: see 'quorate"
                     + " config keys server.admin'."
         },
         footer = {
             "  quorate cluster status",
             "  quorate cluster members --endpoints localhost:50051,localhost:50052",
             "  quorate cluster add 4 --address localhost:7382 --client-address localhost:50054",
+            "  quorate cluster members --endpoints localhost:7200 --group 7",
             "  quorate cluster promote 4",
             "  quorate cluster move 2 --address db2.example:7379",
             "  quorate cluster remove 1",

@@ -3,7 +3,6 @@ package io.quorate.cli.cluster;
 import io.quorate.admin.json.Json;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
-import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.TypedName;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
@@ -26,7 +25,7 @@ final class ClusterExplainCommand extends ClusterCommand {
         NodeReplies nodes = NodeReplies.ask(endpoints().config(), false);
         Json result = new Json().put("nodes", nodes.toJson(ClusterExplainCommand::json));
         if (nodes.replies().isEmpty()) {
-            return CommandRunner.failed(Failure.nobodyAnswers(), spec.commandLine(), result);
+            return CommandRunner.failed(nodes.whyNoReply(), spec.commandLine(), result);
         }
         report(result, () -> lines(nodes).forEach(out()::println));
         return ExitCode.DONE;

@@ -1,19 +1,24 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
+import io.quorate.admin.v1.FoundReply;
 import io.quorate.api.Member;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.cli.local.ClusterFolder;
+import io.quorate.kv.client.KvAdmin;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.history.FoundingFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,13 +32,15 @@ import picocli.CommandLine.Option;
                     + " the voters is up.",
             "Use it only if the missing nodes have no data: they would be left out for good. It"
                     + " does nothing to a node that belongs to a cluster, or hears of one.",
-            "Run it on the node's machine, as the user who owns its data. The node may be running."
+            "With --endpoints, it asks the running node there. With a server's config or folder, run"
+                    + " it on the node's machine, as the user who owns its data; the node need not run."
         },
         footer = {
             "  quorate cluster found --node 1",
+            "  quorate cluster found --endpoints localhost:7200",
             "  quorate cluster found --config /etc/quorate/quorate.toml --node 2 --json"
         })
-@Uses({"--dir", Uses.JSON})
+@Uses({Uses.CONNECTION, Uses.JSON})
 final class ClusterFoundCommand extends ClusterCommand {
 
     @Option(
@@ -42,17 +49,57 @@ final class ClusterFoundCommand extends ClusterCommand {
             description = "The node's config (default: that of the cluster's folder).")
     private @Nullable Path configFile;
 
-    @Option(names = "--node", paramLabel = "N", required = true, description = "A voter.")
-    private String node = "";
+    @Option(
+            names = "--node",
+            paramLabel = "N",
+            description = "A voter (default with --endpoints: the node there).")
+    private @Nullable String node;
 
     @Mixin private SetOption overrides = new SetOption();
 
     @Override
     public Integer call() throws IOException {
-        Config given = ConfigFiles.read(configFile(), System.getenv(), overrides.all(), err());
+        Optional<Path> file =
+                Optional.ofNullable(configFile)
+                        .or(() -> endpoints().target().ownFolder().map(ClusterFolder::config));
+        if (file.isEmpty()) {
+            return askRunningNode();
+        }
+        if (node == null) {
+            throw new UsageException("name a voter with --node");
+        }
+        if (configFile != null) {
+            given().ignore("with --config", "--endpoints");
+        }
+        return leaveRequest(file.get(), node);
+    }
+
+    private int askRunningNode() {
+        List<String> named = endpoints().target().endpoints();
+        if (!endpoints().target().areEndpointsListed() || named.size() != 1) {
+            throw new UsageException(
+                    "name one running node with --endpoints, or a server's --config or --dir");
+        }
+        given().ignore("without a config", "--set");
+        FoundReply reply;
+        try (KvAdmin admin = endpoints().connectAdmin()) {
+            reply = admin.foundAt(named.get(0), Optional.ofNullable(node).map(OptionValues::node));
+        }
+        report(
+                new Json().put("node", reply.getNode()).put("hadHistory", reply.getHadHistory()),
+                "node "
+                        + reply.getNode()
+                        + (reply.getHadHistory()
+                                ? " belongs to a cluster already; nothing was changed"
+                                : " may found its cluster with a majority, until it stops"));
+        return ExitCode.DONE;
+    }
+
+    private int leaveRequest(Path file, String voter) throws IOException {
+        Config given = ConfigFiles.read(file, System.getenv(), overrides.all(), err());
         NodeConfig config =
                 ConfigFiles.nodeConfig(
-                        given, UsageException.ifInvalid(() -> given.numbers().node(node)));
+                        given, UsageException.ifInvalid(() -> given.numbers().node(voter)));
         if (config.mode() != DeploymentMode.REPLICATED || !isVoter(config)) {
             throw new UsageException("node " + config.self() + " is not a voter of a cluster");
         }
@@ -70,18 +117,5 @@ final class ClusterFoundCommand extends ClusterCommand {
         return config.members().stream()
                 .filter(Member::isVoter)
                 .anyMatch(member -> member.id().equals(config.self()));
-    }
-
-    private Path configFile() {
-        return configFile != null
-                ? configFile
-                : endpoints()
-                        .target()
-                        .ownFolder()
-                        .map(ClusterFolder::config)
-                        .orElseThrow(
-                                () ->
-                                        new UsageException(
-                                                "name the node's --config, or the cluster's --dir"));
     }
 }

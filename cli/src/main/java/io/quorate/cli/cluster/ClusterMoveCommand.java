@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "move",
         description = {
             "Changes the addresses of a member. It keeps its number and data.",
-            "Change the configs too: nodes that start read them."
+            "Change the nodes' own lists of members too: they read them when they start."
         },
         footer = {
             "  quorate cluster move 2 --address db2.example:7379",

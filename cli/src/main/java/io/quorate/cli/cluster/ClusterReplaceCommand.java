@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "replace",
         description = {
-            "Replaces a node that has lost its data. It keeps its number, addresses, config and"
+            "Replaces a node that has lost its data. It keeps its number, addresses, settings and"
                     + " certificate.",
             "The node becomes a learner, fetches a snapshot from the leader when it starts, and"
                     + " votes again once it has caught up. Files that it still has are set aside"
@@ -52,6 +52,12 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
             throws IOException, InterruptedException {
         Duration timeout = OptionValues.seconds("--wait", seconds);
         endpoints().limitEachCall();
+        if (firstAnswer().filter(answer -> answer.status().hasGroup()).isPresent()) {
+            throw new UsageException(
+                    "a ReplicaNode that has lost its data needs a new ID: remove node "
+                            + node
+                            + " from each of its groups, and let the new node join them");
+        }
         boolean votes = member(admin.members(), node).isVoter();
         Optional<ManagedNodes> managed =
                 ManagedNodes.of(this, spec)
@@ -107,7 +113,7 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
             managed.get().startEmpty(node);
         } else {
             err().printf(
-                            "node %s is a learner now; start it with its usual config, and if it does not"
+                            "node %s is a learner now; start it with its usual settings, and if it does not"
                                     + " join, with an empty data directory%n",
                             node);
         }

@@ -11,6 +11,8 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvAdmin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,29 +40,45 @@ final class ClusterSnapshotCommand extends ClusterCommand {
         Table table = new Table("node", "snapshot at position", "");
         boolean failed = false;
         List<Member> members = chosen();
+        Function<Member, NodeRoute> routes = routes();
         int left = members.size();
         for (Member member : members) {
             Json row = new Json().put("node", member.id().value());
-            if (member.clientAddress().isEmpty()) {
+            NodeRoute route = routes.apply(member);
+            if (route.endpoint().isEmpty()) {
                 failed = true;
                 table.row(member.id(), "-", NO_ADDRESS);
                 rows.add(row.put("error", NO_ADDRESS));
                 left--;
                 continue;
             }
-            try (KvAdmin admin = KvAdmin.create(endpoints().configForShare(left--))) {
-                long position = admin.snapshotAt(member.clientAddress());
+            try (KvAdmin admin = KvAdmin.create(route.in(endpoints().configForShare(left--)))) {
+                long position = admin.snapshotAt(route.endpoint());
                 table.row(member.id(), position, "");
                 rows.add(row.put("position", position));
             } catch (RuntimeException e) {
                 failed = true;
-                String why = Failure.of(e).reason(endpoints().config(), member.clientAddress());
+                String why = Failure.of(e).reason(endpoints().config(), route.endpoint());
                 table.row(member.id(), "-", why);
                 rows.add(row.put("error", why));
             }
         }
         report(new Json().put("snapshots", rows), () -> table.print(out()));
         return failed ? ExitCode.FAILED : ExitCode.DONE;
+    }
+
+    /** The route to each member, as the first endpoint that answers describes it. */
+    private Function<Member, NodeRoute> routes() {
+        Optional<Answer> first = firstAnswer();
+        return member ->
+                first.map(
+                                found ->
+                                        NodeRoute.to(found.endpoint())
+                                                .toMember(
+                                                        found.status(),
+                                                        member.id(),
+                                                        member.clientAddress()))
+                        .orElse(NodeRoute.to(member.clientAddress()));
     }
 
     private List<Member> chosen() {

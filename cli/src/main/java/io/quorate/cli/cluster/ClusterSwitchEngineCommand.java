@@ -50,7 +50,7 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
             names = "--set",
             paramLabel = "KEY=VALUE",
             description =
-                    "A setting of that engine for all nodes, until the next change; it overrides their configs.")
+                    "A setting of that engine for all nodes, until the next change; it overrides their own.")
     private Map<String, String> settings = new TreeMap<>();
 
     @Option(

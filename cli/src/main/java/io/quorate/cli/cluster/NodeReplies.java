@@ -2,7 +2,10 @@ package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
 import io.quorate.admin.json.StoppedNodes;
+import io.quorate.api.NodeId;
+import io.quorate.cli.command.Failure;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.MemberStatus;
@@ -12,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,10 +26,23 @@ import java.util.function.Function;
 /**
  * The status replies from the given endpoints, and from the other members that they list.
  *
- * @param replies the replies, by endpoint
+ * @param replies the replies, by the text of their {@link NodeRoute}
  * @param failures the reason for each endpoint that did not reply
+ * @param refusals the errors of those among them that answered with one
  */
-public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, String> failures) {
+public record NodeReplies(
+        TreeMap<String, StatusReply> replies,
+        TreeMap<String, String> failures,
+        List<KvClientException> refusals) {
+
+    NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, String> failures) {
+        this(replies, failures, new ArrayList<>());
+    }
+
+    /** Why there is no reply: the refusal of a node, or else the silence of all. */
+    KvClientException whyNoReply() {
+        return refusals.stream().findFirst().orElseGet(Failure::nobodyAnswers);
+    }
 
     /**
      * Requests the status of all nodes.
@@ -39,21 +56,33 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
     }
 
     /**
-     * The client addresses of members that have not replied. Members are matched by node ID, since
-     * the address that other nodes use for one may not be reachable from this machine.
+     * The {@link NodeRoute}s of members that have not replied. Members are matched by node ID,
+     * since the address that other nodes use for one may not be reachable from this machine.
      */
     Set<String> missingMembers() {
-        Set<String> addresses = new TreeSet<>();
-        for (StatusReply reply : replies.values()) {
-            for (MemberStatus member : reply.getMembersList()) {
-                if (replies.values().stream()
-                        .noneMatch(known -> isNode(known, reply.getCluster(), member.getNode()))) {
-                    addresses.add(member.getClientAddress());
-                }
-            }
-        }
-        addresses.remove("");
-        return addresses;
+        Set<String> routes = new TreeSet<>();
+        Set<String> relayed = new TreeSet<>();
+        replies.forEach(
+                (route, reply) -> {
+                    for (MemberStatus member : reply.getMembersList()) {
+                        NodeId id = NodeId.of(member.getNode());
+                        // All replicas of an application relay, and one is enough.
+                        if (!hasReplied(reply.getCluster(), id)
+                                && (!NodeRoute.isApplication(reply)
+                                        || relayed.add(reply.getCluster() + "/" + id))) {
+                            routes.add(
+                                    NodeRoute.parse(route)
+                                            .toMember(reply, id, member.getClientAddress())
+                                            .toString());
+                        }
+                    }
+                });
+        routes.remove("");
+        return routes;
+    }
+
+    private boolean hasReplied(String cluster, NodeId node) {
+        return replies.values().stream().anyMatch(known -> isNode(known, cluster, node.value()));
     }
 
     /**
@@ -78,6 +107,10 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
      * none.
      */
     int nodeAt(String endpoint) {
+        Optional<NodeId> behind = NodeRoute.parse(endpoint).behind();
+        if (behind.isPresent()) {
+            return behind.get().value();
+        }
         return replies.values().stream()
                 .flatMap(reply -> reply.getMembersList().stream())
                 .filter(member -> member.getClientAddress().equals(endpoint))

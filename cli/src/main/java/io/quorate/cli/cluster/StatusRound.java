@@ -1,10 +1,12 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.DaemonThreads;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.SharedTimeout;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +86,7 @@ final class StatusRound implements AutoCloseable {
 
     private CompletableFuture<StatusReply> status(String endpoint, Supplier<Duration> timeout) {
         try {
-            KvClient client = KvClient.create(config.onlyAt(endpoint), timeout);
+            KvClient client = KvClient.create(NodeRoute.parse(endpoint).in(config), timeout);
             clients.add(client);
             return client.status(digest);
         } catch (RuntimeException e) {
@@ -97,8 +99,14 @@ final class StatusRound implements AutoCloseable {
      * Blocks while it probes the node's port.
      */
     private Consumer<NodeReplies> diagnosed(String endpoint, Throwable failure) {
-        String reason = Failure.of(failure).reason(config, endpoint);
-        return nodes -> nodes.failures().put(endpoint, reason);
+        String reason = Failure.of(failure).reason(config, NodeRoute.parse(endpoint).endpoint());
+        return nodes -> {
+            nodes.failures().put(endpoint, reason);
+            if (CommandRunner.cause(failure) instanceof KvClientException refusal
+                    && !refusal.isUnanswered()) {
+                nodes.refusals().add(refusal);
+            }
+        };
     }
 
     private CompletableFuture<Void> allDone() {

@@ -1,5 +1,6 @@
 package io.quorate.cli.command;
 
+import io.quorate.api.ReplicaNode;
 import io.quorate.kv.client.KvClientConfig;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
@@ -7,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -22,8 +24,8 @@ final class ConnectionOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT",
             description =
-                    "The nodes to connect to, separated by commas (default: $QUORATE_ENDPOINTS, or else"
-                            + " those of --dir).")
+                    "The nodes to connect to, separated by commas: servers, or admin ports of an"
+                            + " application (default: $QUORATE_ENDPOINTS, or else those of --dir).")
     List<String> endpoints = new ArrayList<>();
 
     @Option(
@@ -36,6 +38,13 @@ final class ConnectionOptions {
                             + " precedence (default: $QUORATE_DIR, or else quorate-cluster, if it"
                             + " exists, or else localhost).")
     @Nullable Path directory;
+
+    @Option(
+            names = "--group",
+            paramLabel = "N",
+            scope = ScopeType.INHERIT,
+            description = "The group, if the nodes are ReplicaNodes with several.")
+    @Nullable Integer group;
 
     @Option(
             names = "--protocol",
@@ -115,11 +124,27 @@ final class ConnectionOptions {
      */
     boolean isAnyGiven(String usualProtocol) {
         return namesCluster()
+                || group != null
                 || timeoutSeconds != null
                 || isTlsGiven()
                 || tokenFile != null
                 || plainToken
                 || !protocol.equals(usualProtocol);
+    }
+
+    /** The value of {@code --group}; empty if it was not given. */
+    OptionalInt group() {
+        if (group == null) {
+            return OptionalInt.empty();
+        }
+        if (group < 0 || group > ReplicaNode.GROUP_MAX) {
+            throw new UsageException(
+                    "--group " + group + " is not from 0 to " + ReplicaNode.GROUP_MAX);
+        }
+        if (!protocol.equals(KvClientConfig.DEFAULT_PROTOCOL)) {
+            throw new UsageException("--group is for admin ports, which speak only grpc");
+        }
+        return OptionalInt.of(group);
     }
 
     /** The value of {@code --timeout}; empty if it was not given. */

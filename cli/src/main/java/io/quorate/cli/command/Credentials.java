@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Chooses the TLS files and the token of a command: from the options, the environment, or the
@@ -20,7 +21,9 @@ record Credentials(
     static final String TOKEN_FILE = "QUORATE_TOKEN_FILE";
 
     KvSecurity security() {
-        return new KvSecurity(tls(), token(), options.plainToken, false);
+        KvSecurity security = new KvSecurity(tls(), token(), options.plainToken, false);
+        OptionalInt group = options.group();
+        return group.isPresent() ? security.inGroup(group.getAsInt()) : security;
     }
 
     /** A warning for each credential that was given, but has no effect. */

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,6 +91,11 @@ public final class Endpoints {
         return options.protocol;
     }
 
+    /** The value of {@code --group}; empty if it was not given. */
+    public OptionalInt group() {
+        return options.group();
+    }
+
     public TargetCluster target() {
         if (target == null) {
             target =
@@ -108,7 +114,10 @@ public final class Endpoints {
         if (options.directory != null) {
             return " --dir " + ShellWord.of(new ClusterFolder(options.directory).path());
         }
-        return nameCluster() ? " --endpoints " + String.join(",", target().endpoints()) : "";
+        String group = options.group == null ? "" : " --group " + options.group;
+        return nameCluster()
+                ? " --endpoints " + String.join(",", target().endpoints()) + group
+                : group;
     }
 
     /** Explains why no node has answered the last calls, and what to do. Probes their ports. */

@@ -81,6 +81,11 @@ public final class TargetCluster {
         return folder;
     }
 
+    /** Whether the user listed the endpoints, in an option or in the environment. */
+    public boolean areEndpointsListed() {
+        return endpointsListed;
+    }
+
     /** Whether {@code quorate up} can start the cluster; false if the user listed endpoints. */
     boolean isStartable() {
         return !endpointsListed;

@@ -1,9 +1,9 @@
 package io.quorate.cli.tls;
 
+import io.quorate.admin.access.CertificateRenewal;
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.PemFiles;
 import io.quorate.api.support.DurableFiles;
-import io.quorate.server.config.CertificateRenewal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -60,9 +60,6 @@ class InheritedOptionsTest {
         assertThat(Cli.run("cluster", "restore", "--help").out())
                 .doesNotContain("Connection options")
                 .containsPattern("(?s)without effect here:.* --endpoints");
-        assertThat(Cli.run("cluster", "found", "--help").out())
-                .containsPattern("(?s)without effect here:.* --endpoints")
-                .doesNotContainPattern("without effect here:[^.]*--dir");
         assertThat(Cli.run("kv", "get", "--help").out()).doesNotContain("without effect");
     }
 }

@@ -4,6 +4,8 @@ import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
 import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersRequest;
+import io.quorate.admin.v1.FoundReply;
+import io.quorate.admin.v1.FoundRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
 import io.quorate.admin.v1.TakeSnapshotReply;
@@ -32,9 +34,8 @@ import java.util.function.UnaryOperator;
  * Administers a cluster. Every method blocks. Not thread-safe.
  *
  * <p>A call that a node refuses throws a {@link KvClientException}; its code is {@code
- * ADMIN_CLOSED} if the node's config does not allow administration from this machine. A call that
- * may have taken effect, and whose outcome cannot be determined, throws an {@link
- * OutcomeUnknownException}.
+ * ADMIN_CLOSED} if the node does not allow administration from this machine. A call that may have
+ * taken effect, and whose outcome cannot be determined, throws an {@link OutcomeUnknownException}.
  */
 public final class KvAdmin implements AutoCloseable {
 
@@ -348,6 +349,18 @@ public final class KvAdmin implements AutoCloseable {
                 calls.callNode(
                         endpoint, KvMethod.TAKE_SNAPSHOT, TakeSnapshotRequest.getDefaultInstance());
         return reply.getPosition();
+    }
+
+    /**
+     * Lets the node at an endpoint begin a new, empty cluster as soon as a majority of the voters
+     * is up. Call it only if the missing voters have no data.
+     *
+     * @param node the node that is meant, so that any other refuses; empty for whichever is there
+     */
+    public FoundReply foundAt(String endpoint, Optional<NodeId> node) {
+        FoundRequest request =
+                FoundRequest.newBuilder().setNode(node.map(NodeId::value).orElse(0)).build();
+        return calls.callNode(endpoint, KvMethod.FOUND, request);
     }
 
     /** Receives the parts of a backup, in order. */

@@ -62,6 +62,11 @@ public final class CallContext implements ServerInterceptor {
                     KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node is shutting down", false);
             return refuse(call, api.refusal(stopping.detail()));
         }
+        if (CallHeaders.namesGroup(headers)) {
+            String problem = "this is a key-value server, which has no groups: leave out --group";
+            KvFailure wrong = KvFailure.answer(KvErrorCode.INVALID_OPERATION, problem, false);
+            return refuse(call, api.refusal(wrong.detail()));
+        }
         ServedConnection connection = call.getAttributes().get(ServedConnection.KEY);
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         boolean privileged = CallHeaders.isForwarded(headers) || GrpcMethods.isPrivileged(method);

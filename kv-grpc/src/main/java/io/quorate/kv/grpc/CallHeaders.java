@@ -1,10 +1,11 @@
 package io.quorate.kv.grpc;
 
 import io.grpc.Metadata;
+import io.quorate.admin.wire.Headers;
+import io.quorate.admin.wire.Recipient;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvToken;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The headers of each call: a bearer token in {@code authorization}, and {@code quorate-forwarded}
@@ -13,14 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallHeaders {
 
-    private static final String BEARER = "Bearer ";
-
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<String> FORWARDED =
-            Metadata.Key.of("quorate-forwarded", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<String> HISTORY =
-            Metadata.Key.of("quorate-history", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> AUTHORIZATION = key(Headers.AUTHORIZATION);
+    private static final Metadata.Key<String> FORWARDED = key("quorate-forwarded");
+    private static final Metadata.Key<String> HISTORY = key("quorate-history");
+    private static final Metadata.Key<String> GROUP = key(Recipient.GROUP_HEADER);
 
     private CallHeaders() {}
 
@@ -28,25 +25,26 @@ final class CallHeaders {
     static Metadata of(KvSecurity security, String endpoint) {
         Metadata headers = new Metadata();
         security.tokenAt(endpoint)
-                .ifPresent(token -> headers.put(AUTHORIZATION, BEARER + token.secret()));
+                .ifPresent(token -> headers.put(AUTHORIZATION, Headers.bearer(token.secret())));
         if (security.forwards()) {
             headers.put(FORWARDED, "1");
         }
         security.history().ifPresent(id -> headers.put(HISTORY, id));
+        security.recipient().headers().forEach((name, value) -> headers.put(key(name), value));
         return headers;
     }
 
-    /**
-     * The bearer token in the headers. A header of another scheme yields an invalid token. A blank
-     * token counts as absent, since clients that have no token may still send the header.
-     */
     static Optional<KvToken> token(Metadata headers) {
-        @Nullable String text = headers.get(AUTHORIZATION);
-        if (text == null || text.isBlank() || text.strip().equalsIgnoreCase(BEARER.strip())) {
-            return Optional.empty();
-        }
-        boolean known = text.regionMatches(true, 0, BEARER, 0, BEARER.length());
-        return Optional.of(KvToken.shown(known ? text.substring(BEARER.length()) : ""));
+        return Headers.token(headers.get(AUTHORIZATION)).map(KvToken::shown);
+    }
+
+    /** Whether the call is for a group of a {@code ReplicaNode}. */
+    static boolean namesGroup(Metadata headers) {
+        return headers.containsKey(GROUP);
+    }
+
+    private static Metadata.Key<String> key(String name) {
+        return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
     }
 
     static boolean isForwarded(Metadata headers) {

@@ -5,6 +5,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.quorate.admin.wire.ErrorCode;
+import io.quorate.admin.wire.Headers;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class GrpcErrors {
 
     private static final Metadata.Key<byte[]> KEY =
-            Metadata.Key.of("quorate-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
+            Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
 
     /**
      * The text of gRPC's own error for an oversized message; that error has no distinct status

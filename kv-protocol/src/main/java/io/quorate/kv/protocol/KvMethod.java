@@ -7,6 +7,8 @@ import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
 import io.quorate.admin.v1.Engine;
+import io.quorate.admin.v1.FoundReply;
+import io.quorate.admin.v1.FoundRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
 import io.quorate.admin.v1.TakeSnapshotReply;
@@ -203,6 +205,13 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     BackupPart.getDefaultInstance(),
                     (request, part) -> Optional.empty());
 
+    public static final KvMethod<FoundRequest, FoundReply> FOUND =
+            call(
+                    "Found",
+                    KvRole.ADMIN,
+                    FoundRequest.getDefaultInstance(),
+                    FoundReply.getDefaultInstance());
+
     private static final List<KvMethod<?, ?>> ALL =
             List.of(
                     WRITE,
@@ -228,7 +237,8 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     TRANSFER_LEADERSHIP,
                     CHANGE_ENGINE,
                     TAKE_SNAPSHOT,
-                    BACKUP);
+                    BACKUP,
+                    FOUND);
 
     private final String name;
     private final KvRole needs;

@@ -1,7 +1,10 @@
 package io.quorate.kv.protocol;
 
+import io.quorate.admin.wire.Recipient;
 import io.quorate.api.HostPort;
+import io.quorate.api.NodeId;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * How a client encrypts its calls, and identifies itself.
@@ -14,13 +17,15 @@ import java.util.Optional;
  *     a forwarding node, or follows redirects to the leader
  * @param history if the client is a node, the ID of its history; a node of another one then refuses
  *     the calls
+ * @param recipient whom the calls are for, at the admin port of an application
  */
 public record KvSecurity(
         Optional<KvTls> tls,
         Optional<KvToken> token,
         boolean plainTokens,
         boolean forwards,
-        Optional<String> history) {
+        Optional<String> history,
+        Recipient recipient) {
 
     /** Neither TLS nor a token. */
     public static final KvSecurity NONE =
@@ -32,24 +37,52 @@ public record KvSecurity(
         this(tls, token, plainTokens, forwards, Optional.empty());
     }
 
+    /** Creates the security of calls for the node at the endpoint. */
+    public KvSecurity(
+            Optional<KvTls> tls,
+            Optional<KvToken> token,
+            boolean plainTokens,
+            boolean forwards,
+            Optional<String> history) {
+        this(tls, token, plainTokens, forwards, history, Recipient.ENDPOINT);
+    }
+
+    /** Returns a copy whose calls are for this group of a {@code ReplicaNode}. */
+    public KvSecurity inGroup(int group) {
+        return to(new Recipient(OptionalInt.of(group), recipient.member()));
+    }
+
+    /**
+     * Returns a copy whose requests for the status and for a snapshot are for this member. An
+     * application's admin port passes them on.
+     */
+    public KvSecurity atMember(NodeId member) {
+        return to(new Recipient(recipient.group(), Optional.of(member)));
+    }
+
+    private KvSecurity to(Recipient other) {
+        return new KvSecurity(tls, token, plainTokens, forwards, history, other);
+    }
+
     /** Returns a copy for a node of this history; empty if it has none yet. */
     public KvSecurity withHistory(Optional<String> id) {
-        return new KvSecurity(tls, token, plainTokens, forwards, id);
+        return new KvSecurity(tls, token, plainTokens, forwards, id, recipient);
     }
 
     /** Returns a copy that uses TLS. */
     public KvSecurity over(KvTls files) {
-        return new KvSecurity(Optional.of(files), token, plainTokens, forwards, history);
+        return new KvSecurity(Optional.of(files), token, plainTokens, forwards, history, recipient);
     }
 
     /** Returns a copy that sends a token. */
     public KvSecurity showing(KvToken newToken) {
-        return new KvSecurity(tls, Optional.of(newToken), plainTokens, forwards, history);
+        return new KvSecurity(
+                tls, Optional.of(newToken), plainTokens, forwards, history, recipient);
     }
 
     /** Returns a copy whose calls nodes do not forward. */
     public KvSecurity forwarding() {
-        return new KvSecurity(tls, token, plainTokens, true, history);
+        return new KvSecurity(tls, token, plainTokens, true, history, recipient);
     }
 
     /**

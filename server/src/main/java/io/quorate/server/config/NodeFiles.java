@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.admin.access.CertificateRenewal;
 import io.quorate.admin.access.UsersFile;
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.ClusterId;

@@ -2,20 +2,18 @@ package io.quorate.server.credentials;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quorate.admin.access.UsersFile;
-import io.quorate.api.CertificateValidity;
+import io.quorate.admin.access.CredentialConcerns;
+import io.quorate.admin.status.StatusNotes;
 import io.quorate.api.NodeId;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.config.CertificateRenewal;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Reports certificates that expire, and changed credentials that the node cannot use. */
@@ -63,45 +61,14 @@ final class CredentialReport implements StatusPart {
     @Override
     public void addTo(StatusReply.Builder status) {
         List<TlsStatus> ports = List.of(credentials.tlsStatus(), transport.tls());
-        ports.stream()
-                .flatMap(port -> port.certificates().stream())
-                .distinct()
-                .forEach(certificate -> addExpiry(status, certificate));
-        ports.stream()
-                .map(TlsStatus::problem)
-                .distinct()
-                .forEach(
-                        problem -> addRefused(status, ConcernKind.TLS_FILES, "TLS files", problem));
-        addRefused(status, ConcernKind.NODE_TOKEN, "token", credentials.tokenProblem());
-        addRefused(
-                status,
-                ConcernKind.USERS_FILE,
-                "users",
-                credentials.users().flatMap(UsersFile::problem));
-    }
-
-    private void addExpiry(StatusReply.Builder status, CertificateValidity certificate) {
-        Optional<String> problem = certificate.problem(Instant.now());
-        if (problem.isPresent()) {
-            CertificateRenewal renewal = CertificateRenewal.of(certificate);
-            StatusPart.concern(
-                    status,
-                    ConcernKind.CERTIFICATE_EXPIRY,
-                    "on node " + self + ", " + problem.get(),
-                    renewal.remedy(),
-                    renewal.command());
-        }
-    }
-
-    private void addRefused(
-            StatusReply.Builder status, ConcernKind kind, String what, Optional<String> problem) {
-        problem.ifPresent(
-                why ->
-                        StatusPart.concern(
-                                status,
-                                kind,
-                                "node " + self + " keeps its previous " + what + ": " + why,
-                                "correct the file before the node restarts; a running node reloads it",
-                                ""));
+        CredentialConcerns.of(self, ports, credentials.users())
+                .forEach(concern -> StatusNotes.concern(status, concern));
+        credentials
+                .tokenProblem()
+                .map(
+                        why ->
+                                CredentialConcerns.refused(
+                                        self, ConcernKind.NODE_TOKEN.word(), "token", why))
+                .ifPresent(concern -> StatusNotes.concern(status, concern));
     }
 }

@@ -74,7 +74,8 @@ class AccessTableTest {
                     Map.entry("TransferLeadership", KvRole.ADMIN),
                     Map.entry("ChangeEngine", KvRole.ADMIN),
                     Map.entry("TakeSnapshot", KvRole.ADMIN),
-                    Map.entry("Backup", KvRole.ADMIN));
+                    Map.entry("Backup", KvRole.ADMIN),
+                    Map.entry("Found", KvRole.ADMIN));
 
     /** Answers every call, and counts them. */
     private static final class Everything implements KvService {

@@ -1,4 +1,4 @@
-package io.quorate.server.config;
+package io.quorate.admin.access;
 
 import io.quorate.admin.status.ShellWord;
 import io.quorate.api.CertificateValidity;
@@ -36,7 +36,7 @@ public record CertificateRenewal(String remedy, String command) {
     }
 
     /** The remedy, followed by its command. */
-    String text() {
+    public String text() {
         return command.isEmpty() ? remedy : remedy + ": " + command;
     }
 }

@@ -1,0 +1,106 @@
+package io.quorate.admin.port;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.quorate.admin.access.CredentialConcerns;
+import io.quorate.admin.access.Guard;
+import io.quorate.admin.access.UsersFile;
+import io.quorate.admin.wire.TlsContent;
+import io.quorate.admin.wire.TlsFiles;
+import io.quorate.api.Concern;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
+import io.quorate.api.TlsStatus;
+import io.quorate.api.support.Reloadable;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The TLS files and the users of an admin port. The files are checked once a second. If a changed
+ * file cannot be used, its previous content stays in use.
+ */
+final class PortCredentials implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PortCredentials.class);
+    private static final long PERIOD_SECONDS = 1;
+
+    private final NodeId self;
+    private final Optional<UsersFile> users;
+    private final Optional<Reloadable<TlsContent>> tls;
+    private final Guard guard;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    new ThreadFactoryBuilder()
+                            .setDaemon(true)
+                            .setNameFormat("admin-credentials")
+                            .build());
+
+    /**
+     * Reads the files, and starts to follow them.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if one cannot be used
+     */
+    // The task ends with the executor.
+    @SuppressWarnings("FutureReturnValueIgnored")
+    PortCredentials(NodeId self, PortSettings settings) {
+        this.self = self;
+        try {
+            this.users = settings.users().map(UsersFile::open);
+            this.tls = settings.tls().map(files -> files.load(content -> content));
+        } catch (IllegalArgumentException e) {
+            throw new ConsensusException(
+                    new ConsensusError.Invalid("the admin port cannot open: " + e.getMessage()), e);
+        }
+        this.guard =
+                new Guard(
+                        users,
+                        settings.access(),
+                        "the setting admin = local of its admin port",
+                        Instant::now);
+        if (users.isPresent() || tls.isPresent()) {
+            timer.scheduleWithFixedDelay(
+                    this::reload, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    private void reload() {
+        users.ifPresent(UsersFile::reload);
+        Reloadable.Outcome outcome = tls.map(Reloadable::reload).orElse(null);
+        if (outcome == Reloadable.Outcome.LOADED) {
+            LOG.info("node {} loaded new TLS files for its admin port", self);
+        } else if (outcome == Reloadable.Outcome.REFUSED) {
+            LOG.error(
+                    "the admin port keeps its TLS files, since {}",
+                    tls.flatMap(Reloadable::problem).orElse(""));
+        }
+    }
+
+    Guard guard() {
+        return guard;
+    }
+
+    /** Makes each connection from the newest files; empty without TLS. */
+    Optional<SSLContext> sslContext() {
+        return tls.map(TlsFiles::sslContext);
+    }
+
+    /** The concerns about these files, and about those of a replica's transport. */
+    List<Concern> concerns(TlsStatus transport) {
+        TlsStatus own =
+                tls.map(files -> new TlsStatus(files.get().certificates(), files.problem()))
+                        .orElse(TlsStatus.NONE);
+        return CredentialConcerns.of(self, List.of(own, transport), users);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

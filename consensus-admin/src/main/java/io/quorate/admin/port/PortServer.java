@@ -1,0 +1,118 @@
+package io.quorate.admin.port;
+
+import com.google.common.base.Throwables;
+import io.grpc.HandlerRegistry;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.Server;
+import io.grpc.ServerCredentials;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.NettySslContextServerCredentials;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
+import io.quorate.admin.wire.TlsFiles;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.HostPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+
+/** The gRPC server of an admin port, with its TLS and its limits. */
+final class PortServer implements AutoCloseable {
+
+    private static final int REQUEST_BYTES_MAX = 1 << 20;
+    private static final int CALLS_PER_CONNECTION_MAX = 64;
+    private static final long HANDSHAKE_SECONDS = 10;
+    private static final long IDLE_SECONDS = 300;
+
+    /** How long a caller may be silent before the server checks that it is still there. */
+    private static final long KEEPALIVE_SECONDS = 60;
+
+    /** How often a caller may send a keepalive ping; more frequent pings close its connection. */
+    private static final long PING_SECONDS_MIN = 5;
+
+    private static final long CLOSE_SECONDS_MAX = 10;
+
+    private final Server server;
+
+    /**
+     * Starts to listen.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if it cannot
+     */
+    PortServer(PortSettings settings, Optional<SSLContext> tls, HandlerRegistry methods) {
+        HostPort address = settings.address();
+        InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
+        if (socket.isUnresolved()) {
+            throw cannotListen(
+                    "the admin port",
+                    address.toString(),
+                    new UnknownHostException("the host is not known"));
+        }
+        server =
+                NettyServerBuilder.forAddress(
+                                socket,
+                                tls.map(context -> credentials(context, settings))
+                                        .orElseGet(InsecureServerCredentials::create))
+                        .fallbackHandlerRegistry(methods)
+                        .maxInboundMessageSize(REQUEST_BYTES_MAX)
+                        .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
+                        .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                        .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
+                        .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                        .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS)
+                        .build();
+        try {
+            server.start();
+        } catch (IOException e) {
+            close();
+            throw cannotListen("the admin port", address.toString(), e);
+        }
+    }
+
+    static ConsensusException cannotListen(String what, String address, IOException failure) {
+        String why = Throwables.getRootCause(failure).getMessage();
+        return new ConsensusException(
+                new ConsensusError.Invalid(
+                        "%s cannot listen on %s: %s; choose another address"
+                                .formatted(what, address, why)),
+                failure);
+    }
+
+    private static ServerCredentials credentials(SSLContext context, PortSettings settings) {
+        ClientAuth asked = settings.needsCertificates() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL;
+        return NettySslContextServerCredentials.create(
+                new JdkSslContext(
+                        context,
+                        /* isClient= */ false,
+                        /* ciphers= */ null,
+                        IdentityCipherSuiteFilter.INSTANCE,
+                        new ApplicationProtocolConfig(
+                                ApplicationProtocolConfig.Protocol.ALPN,
+                                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                                ApplicationProtocolNames.HTTP_2),
+                        settings.tls().flatMap(TlsFiles::trust).isPresent()
+                                ? asked
+                                : ClientAuth.NONE,
+                        TlsFiles.PROTOCOLS.toArray(String[]::new),
+                        /* startTls= */ false));
+    }
+
+    /** Ends all calls, and returns when the address is free. */
+    @Override
+    public void close() {
+        server.shutdownNow();
+        try {
+            server.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.quorate.admin.service;
+
+import io.quorate.admin.wire.CallFailure;
+import io.quorate.admin.wire.ErrorCode;
+import io.quorate.api.Membership;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.generation.EngineChange;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.GroupView;
+import io.quorate.runtime.group.Operations;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Forwards a group's operations to its leader, but refuses them if no leader answers promptly. So a
+ * caller with a short timeout learns the reason, and that nothing has happened.
+ */
+final class PromptOperations implements Operations {
+
+    /** This is shorter than the timeout of the command's single attempts. */
+    private static final long LEADER_MILLIS_MAX = 1_500;
+
+    private final Group group;
+
+    PromptOperations(Group group) {
+        this.group = group;
+    }
+
+    @Override
+    public CompletionStage<GroupView> view() {
+        return group.operations()
+                .view()
+                .toCompletableFuture()
+                .orTimeout(LEADER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(
+                        failure ->
+                                CompletableFuture.failedStage(
+                                        CallFailures.unwrap(failure) instanceof TimeoutException
+                                                ? noLeader()
+                                                : failure));
+    }
+
+    private CallFailure noLeader() {
+        String why =
+                group.engine()
+                        .status()
+                        .leader()
+                        .map(
+                                leader ->
+                                        "the leader, node "
+                                                + leader
+                                                + ", does not answer; if it runs Quorate 0.3.0, upgrade it")
+                        .orElseGet(() -> "no leader is known: " + group.engine().explain());
+        return new CallFailure(ErrorCode.NOT_LEADER, why);
+    }
+
+    @Override
+    public CompletionStage<Membership> changeMembers(MembershipChange change) {
+        return view().thenCompose(led -> group.operations().changeMembers(change));
+    }
+
+    @Override
+    public CompletionStage<Optional<NodeId>> transferLeadership(Optional<NodeId> target) {
+        return view().thenCompose(led -> group.operations().transferLeadership(target));
+    }
+
+    @Override
+    public CompletionStage<Generation> changeEngine(EngineChange change) {
+        return view().thenCompose(led -> group.operations().changeEngine(change));
+    }
+}

@@ -1,0 +1,50 @@
+package io.quorate.api;
+
+import java.nio.file.Path;
+
+/**
+ * What the module {@code consensus-admin} adds: the port that {@link ReplicaBuilder#admin} opens.
+ * Applications neither call nor implement this interface, and it may change in any release.
+ */
+public interface AdminPortProvider extends Provider {
+
+    /**
+     * Starts to listen. Until the port is given something to serve, it answers that the node is
+     * starting.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the address, a setting or a
+     *     file cannot be used; nothing is open then
+     */
+    Port open(Plan plan);
+
+    /**
+     * A port, and the node that it belongs to.
+     *
+     * @param transport the name of the node's transport
+     * @param storage the name of its storage
+     */
+    record Plan(
+            NodeId self,
+            String address,
+            Settings settings,
+            String transport,
+            String storage,
+            Path folder) {}
+
+    /** An open port. */
+    interface Port extends AutoCloseable {
+
+        /** Serves a replica on its own. */
+        void serve(Replica replica);
+
+        /** Serves the groups of a node, which has opened none yet. */
+        void serve(ReplicaNode node);
+
+        /** Tells the port that its node has opened a group. */
+        void onOpened(Replica replica);
+
+        /** Does nothing the second time. */
+        @Override
+        void close();
+    }
+}
