@@ -9,6 +9,7 @@ module io.quorate.api {
     exports io.quorate.api.session;
     exports io.quorate.api.support;
 
+    uses io.quorate.api.AdminPortProvider;
     uses io.quorate.api.CheckpointFormat;
     uses io.quorate.api.EngineProvider;
     uses io.quorate.api.ReplicaRuntime;

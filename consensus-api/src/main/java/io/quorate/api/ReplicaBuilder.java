@@ -36,6 +36,7 @@ public final class ReplicaBuilder {
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TransportLimits.DEFAULT;
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
+    private Optional<AdminChoice> admin = Optional.empty();
 
     ReplicaBuilder(NodeId self, List<Member> members, Path folder, StateMachine stateMachine) {
         this.self = self;
@@ -131,6 +132,24 @@ public final class ReplicaBuilder {
         return this;
     }
 
+    /** As {@link #admin(String, Map)}, with the default settings: for this machine only. */
+    public ReplicaBuilder admin(String address) {
+        return admin(address, Map.of());
+    }
+
+    /**
+     * Opens a port for {@code quorate status} and {@code quorate cluster}, until the replica
+     * closes. Without this call there is none. It needs the module {@code consensus-admin}.
+     *
+     * @param address where it listens, such as {@code 127.0.0.1:7200}
+     * @param settings its TLS files, users and page, as the manual's guide to the admin port lists
+     *     them
+     */
+    public ReplicaBuilder admin(String address, Map<String, String> settings) {
+        admin = Optional.of(new AdminChoice(address, settings));
+        return this;
+    }
+
     /**
      * Creates the parts and starts them. If one cannot be created or started, those already opened
      * are closed.
@@ -175,7 +194,22 @@ public final class ReplicaBuilder {
                         engineLimits,
                         submitLimits,
                         List.copyOf(listeners));
-        return OpenParts.open(parts -> new Replica(parts.add(start(plan)), stateMachine, parts));
+        return OpenParts.open(parts -> open(plan, parts));
+    }
+
+    /**
+     * The admin port opens first, so that a mistake in it touches no data. It also closes first.
+     */
+    private Replica open(ReplicaRuntime.ReplicaPlan plan, OpenParts parts) {
+        Optional<AdminPortProvider.Port> port =
+                admin.map(
+                        choice ->
+                                parts.add(
+                                        choice.open(
+                                                self, plan.transport(), plan.storage(), folder)));
+        Replica replica = new Replica(parts.add(start(plan)), stateMachine, parts);
+        port.ifPresent(opened -> parts.add(opened).serve(replica));
+        return replica;
     }
 
     private static ReplicaRuntime.Group start(ReplicaRuntime.ReplicaPlan plan) {

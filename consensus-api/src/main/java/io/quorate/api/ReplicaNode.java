@@ -47,6 +47,7 @@ public final class ReplicaNode implements AutoCloseable {
     private final TransportProvider transports;
     private final @Nullable String defaultEngine;
     private final ElectionThreads elections;
+    private final Optional<AdminPortProvider.Port> adminPort;
     private final Map<Integer, Open> open = new ConcurrentHashMap<>();
 
     /**
@@ -62,7 +63,9 @@ public final class ReplicaNode implements AutoCloseable {
             ReplicaRuntime.Node node,
             NodeId self,
             TransportProvider transports,
-            @Nullable String defaultEngine) {
+            @Nullable String defaultEngine,
+            Optional<AdminPortProvider.Port> adminPort) {
+        this.adminPort = adminPort;
         this.node = node;
         this.self = self;
         this.transports = transports;
@@ -253,6 +256,7 @@ public final class ReplicaNode implements AutoCloseable {
         parts.add(group);
         parts.add(() -> open.remove(number, entry));
         open.put(number, entry);
+        adminPort.ifPresent(port -> port.onOpened(entry.replica));
         return entry.replica;
     }
 
@@ -358,6 +362,7 @@ public final class ReplicaNode implements AutoCloseable {
      */
     @Override
     public void close() {
+        adminPort.ifPresent(AdminPortProvider.Port::close);
         List<Open> all = List.copyOf(open.values());
         awaitAll(
                 all.stream()

@@ -1,9 +1,11 @@
 package io.quorate.api;
 
 import io.quorate.api.ProviderChoice.Part;
+import io.quorate.api.support.OpenParts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,6 +41,7 @@ public final class ReplicaNodeBuilder {
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TRANSPORT_LIMITS;
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
+    private Optional<AdminChoice> admin = Optional.empty();
     private NodeLimits nodeLimits = NodeLimits.DEFAULT;
     private boolean balancesLeaders = true;
     private Set<Integer> removedGroups = Set.of();
@@ -140,6 +143,17 @@ public final class ReplicaNodeBuilder {
         return this;
     }
 
+    /** As {@link #admin(String, Map)}, with the default settings: for this machine only. */
+    public ReplicaNodeBuilder admin(String address) {
+        return admin(address, Map.of());
+    }
+
+    /** As {@link ReplicaBuilder#admin(String, Map)}. The one port serves all open groups. */
+    public ReplicaNodeBuilder admin(String address, Map<String, String> settings) {
+        admin = Optional.of(new AdminChoice(address, settings));
+        return this;
+    }
+
     /**
      * Starts the node, without opening any of its groups. A damaged log is repaired first, as in
      * {@link ReplicaBuilder#start}.
@@ -194,7 +208,28 @@ public final class ReplicaNodeBuilder {
                         nodeLimits,
                         balancesLeaders,
                         removedGroups);
-        return new ReplicaNode(runtime.startNode(plan), self, transports.provider(), engine);
+        return OpenParts.open(
+                parts -> {
+                    Optional<AdminPortProvider.Port> port =
+                            admin.map(
+                                    choice ->
+                                            parts.add(
+                                                    choice.open(
+                                                            self,
+                                                            transports.provider(),
+                                                            storages.provider(),
+                                                            folder)));
+                    ReplicaNode node =
+                            parts.add(
+                                    new ReplicaNode(
+                                            runtime.startNode(plan),
+                                            self,
+                                            transports.provider(),
+                                            engine,
+                                            port));
+                    port.ifPresent(opened -> opened.serve(node));
+                    return node;
+                });
     }
 
     private Transport connect(

@@ -7,7 +7,6 @@ import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
-import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.Terminal;
 import io.quorate.kv.client.KvClientConfig;
@@ -86,7 +85,7 @@ public final class StatusCommand extends JsonCommand {
         NodeReplies nodes = NodeReplies.ask(config, digest);
         if (nodes.replies().isEmpty() && !watch) {
             return CommandRunner.failed(
-                    Failure.nobodyAnswers(), spec.commandLine(), json() ? json(nodes) : new Json());
+                    nodes.whyNoReply(), spec.commandLine(), json() ? json(nodes) : new Json());
         }
         out().print(prefix);
         if (json()) {
