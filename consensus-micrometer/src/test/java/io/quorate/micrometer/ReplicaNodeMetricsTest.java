@@ -7,12 +7,16 @@ import io.micrometer.core.instrument.MockClock;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
 import io.quorate.api.Election;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.TypedStateMachine;
 import io.quorate.process.UnusedPorts;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,6 +92,44 @@ class ReplicaNodeMetricsTest {
         metrics.close();
 
         assertThat(registry.getMeters()).isEmpty();
+    }
+
+    @Test
+    void concernsAreCountedByKindAtTheNodeAndAtTheReplica() throws InterruptedException {
+        Replica replica = node.add(1, List.of(self), new Unsavable());
+        new ReplicaMetrics(replica).bindTo(registry);
+        replica.submit(Bytes.utf8("first")).toCompletableFuture().join();
+        assertThat(gauge("concerns.all")).isZero();
+
+        replica.admin().snapshot();
+
+        for (String name : List.of("quorate.node.concerns", "quorate.concerns")) {
+            while (registry.get(name + ".all").gauge().value() == 0
+                    || registry.find(name).gauge() == null) {
+                clock.addSeconds(1);
+                Thread.sleep(5);
+            }
+            assertThat(registry.get(name).tag("kind", "snapshot-failure").gauge().value()).isOne();
+        }
+    }
+
+    private static final class Unsavable extends TypedStateMachine<String, String> {
+        Unsavable() {
+            super(Codec.STRING, Codec.STRING);
+        }
+
+        @Override
+        protected String execute(String command) {
+            return command;
+        }
+
+        @Override
+        protected void save(DataOutputStream out) throws IOException {
+            throw new IOException("planted");
+        }
+
+        @Override
+        protected void load(DataInputStream in) {}
     }
 
     private void addAndSubmit(int group) {
