@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
 
+import io.quorate.api.CanonicalState;
 import io.quorate.api.Codec;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.testkit.submit.StateMachineCheck;
@@ -201,6 +202,24 @@ class StateMachineCheckTest {
             }
         }
         check(Timed::new);
+    }
+
+    @Test
+    void aCanonicalFormThatDependsOnTheReplicaIsFound() {
+        class Canonical extends Visits implements CanonicalState {
+            @Override
+            public void writeCanonical(DataOutputStream out) throws IOException {
+                out.writeLong(total);
+            }
+        }
+        class Local extends Canonical {
+            @Override
+            public void writeCanonical(DataOutputStream out) throws IOException {
+                out.writeUTF(Set.of("a", "b").toString());
+            }
+        }
+        check(Canonical::new);
+        assertThatThrownBy(() -> check(Local::new)).hasMessageContaining("writeCanonical");
     }
 
     @Test

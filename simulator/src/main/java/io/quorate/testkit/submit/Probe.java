@@ -1,6 +1,7 @@
 package io.quorate.testkit.submit;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CanonicalState;
 import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.GroupContext;
@@ -10,9 +11,12 @@ import io.quorate.api.VersionedStateMachine;
 import io.quorate.testkit.skew.Skew;
 import io.quorate.testkit.submit.Executions.Execution;
 import io.quorate.testkit.submit.Executions.Step;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -135,7 +139,25 @@ class Probe<S extends StateMachine> implements VersionedStateMachine {
      * @param isLast whether the present state is the one right after this execution
      */
     final void report(Execution execution, boolean isLast) {
-        executions.add(execution, isLast ? subject.stateOf(machine) : null);
+        executions.add(execution, isLast ? state() : null);
+    }
+
+    private StateFields state() {
+        StateFields fields = subject.stateOf(machine);
+        if (!(machine instanceof CanonicalState canonical)) {
+            return fields;
+        }
+        ByteArrayOutputStream form = new ByteArrayOutputStream();
+        try {
+            skew.apply(
+                    () -> {
+                        CanonicalState.write(canonical, form);
+                        return form;
+                    });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return fields.withCanonicalHash(Arrays.hashCode(form.toByteArray()));
     }
 
     @Override

@@ -28,21 +28,27 @@ import org.jspecify.annotations.Nullable;
  * The contents of an object, as text for each of its fields, so that states can be compared without
  * an {@code equals} method. The order in sets and maps is ignored. So are static and transient
  * fields, and objects of the JDK that have no value, such as locks.
+ *
+ * @param canonicalHash the hash of the state's canonical form; 0 if it has none
  */
-record StateFields(SortedMap<String, String> byName) {
+record StateFields(SortedMap<String, String> byName, int canonicalHash) {
 
     private static final int SHOWN_MAX = 120;
 
     static StateFields of(Object state) {
         SortedMap<String, String> byName = new TreeMap<>();
         Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
-        if (isOfJdk(state.getClass())) {
+        if (isOfJdk(state.getClass()) || state instanceof Bytes || isProtobuf(state.getClass())) {
             byName.put("value", text(state, path));
         } else {
             path.add(state);
             addFields(state, byName, path);
         }
-        return new StateFields(byName);
+        return new StateFields(byName, 0);
+    }
+
+    StateFields withCanonicalHash(int hash) {
+        return new StateFields(byName, hash);
     }
 
     /** Describes the first field in which the other state differs. */
@@ -57,7 +63,13 @@ record StateFields(SortedMap<String, String> byName) {
                                         + "' is "
                                         + other.shown(name)
                                         + " instead of "
-                                        + shown(name));
+                                        + shown(name))
+                .or(
+                        () ->
+                                canonicalHash == other.canonicalHash
+                                        ? Optional.empty()
+                                        : Optional.of(
+                                                "writeCanonical writes other bytes for the same fields"));
     }
 
     private String shown(String name) {

@@ -5,8 +5,10 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.Providers;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.api.VersionedStateMachine;
 import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.SimulatedEngine;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -22,9 +24,10 @@ import java.util.function.Supplier;
  * StateMachineCheck.of(Counter::new, random -> random.nextLong(100)).check();
  * }</pre>
  *
- * <p>The check fails if replicas differ in a result, a field or a timer after the same commands, or
- * a snapshot does not restore every field. Mark fields that are not part of the state {@code
- * transient}, or say what to compare with {@link #comparing}. Commands may have up to 3,900 bytes.
+ * <p>The check fails if replicas differ in a result, a field, a timer or their {@linkplain
+ * io.quorate.api.CanonicalState canonical form} after the same commands, or a snapshot does not
+ * restore every field. Mark fields that are not part of the state {@code transient}, or say what to
+ * compare with {@link #comparing}. Commands may have up to 3,900 bytes.
  *
  * <p>Each replica has its own clocks, which are decades apart: {@code System.currentTimeMillis} and
  * {@code nanoTime}, and all of {@code java.time}, {@code Date} and {@code Calendar}. It also has
@@ -51,6 +54,9 @@ public final class StateMachineCheck<S extends StateMachine> {
     private static final int DEFAULT_WORLDS = 10;
     private static final int COMMAND_BYTES_MAX = 3_900;
     private static final SimRequest THREE_NODES = new SimRequest(3, null, null);
+
+    /** Replicas notice a leap of their clocks when they compare them, which is every 5 seconds. */
+    private static final SimRequest WITH_TIMERS = new SimRequest(3, null, Duration.ofSeconds(12));
 
     private final Subject<S> subject;
 
@@ -128,11 +134,14 @@ public final class StateMachineCheck<S extends StateMachine> {
                     "a check of " + count + " worlds proves nothing; it needs at least 1");
         }
         List<SimulatedEngine> engines = engines();
+        boolean mayHaveTimers = declaresVersion();
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
             SimulatedEngine engine = engines.get(Math.floorMod(seed, engines.size()));
-            try (SubmitWorld world = new SubmitWorld(subject, seed)) {
+            // Engines take turns by the seed, and each must meet both kinds of world.
+            boolean leaps = mayHaveTimers && Math.floorMod(seed, 4) < 2;
+            try (SubmitWorld world = new SubmitWorld(subject, seed, leaps)) {
                 Optional<String> failure =
-                        engine.simulation(seed, THREE_NODES)
+                        engine.simulation(seed, leaps ? WITH_TIMERS : THREE_NODES)
                                 .running(() -> world)
                                 .run(seed)
                                 .failure();
@@ -140,6 +149,13 @@ public final class StateMachineCheck<S extends StateMachine> {
                     throw new AssertionError("seed " + seed + ": " + failure.get());
                 }
             }
+        }
+    }
+
+    private boolean declaresVersion() {
+        try (S machine = subject.machines().get()) {
+            return machine instanceof VersionedStateMachine versioned
+                    && versioned.stateMachineVersion() > 0;
         }
     }
 
@@ -158,6 +174,6 @@ public final class StateMachineCheck<S extends StateMachine> {
      * caller sets up. Its replicas share {@linkplain #withOneClock one clock}.
      */
     public SubmitWorld world(long seed) {
-        return new SubmitWorld(subject.withoutSkew(), seed);
+        return new SubmitWorld(subject.withoutSkew(), seed, false);
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.VersionedStateMachine;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -50,33 +49,24 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     private final boolean leapsToTimers;
     private final Commands commands;
     private final Executions executions;
+    private final Requests requests;
     private final List<SubmittingProcess> processes = new ArrayList<>();
     private final List<Runnable> closers = new ArrayList<>();
-    private @Nullable Requests requests;
     private @Nullable SimHost anyHost;
     private long leaptMillis;
     private long nextLeapAtMillis = LEAP_EVERY_MILLIS;
 
-    SubmitWorld(Subject<?> subject, long seed) {
+    SubmitWorld(Subject<?> subject, long seed, boolean leapsToTimers) {
         this.subject = subject;
         this.clocks =
                 Clocks.values()[new SimRandom(seed).split("clocks").below(Clocks.values().length)];
-        // Engines take turns by the seed, and each must meet both kinds of world.
-        this.leapsToTimers = Math.floorMod(seed, 4) < 2;
+        this.leapsToTimers = leapsToTimers;
         this.commands = new Commands(subject);
         this.executions = new Executions(commands, this::fail);
-    }
-
-    private Requests requests(VersionedStateMachine machine) {
-        if (requests == null) {
-            // Use no idempotency keys if all clocks jump: the keys would expire, so a repeated
-            // request would correctly be applied again.
-            boolean jumps =
-                    clocks == Clocks.ALL_JUMP
-                            || (leapsToTimers && machine.stateMachineVersion() > 0);
-            requests = new Requests(commands, executions, !jumps);
-        }
-        return requests;
+        // Use no idempotency keys if all clocks jump: the keys would expire, so a repeated request
+        // would correctly be applied again.
+        this.requests =
+                new Requests(commands, executions, clocks != Clocks.ALL_JUMP && !leapsToTimers);
     }
 
     private void fail(String rule) {
@@ -108,7 +98,7 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
                 new SubmittingProcess(
                         host,
                         new ReplicaSessions(context, LIMITS, host.lanes(), () -> wallMillis(host)),
-                        requests(probe));
+                        requests);
         processes.add(process);
         return process;
     }
@@ -163,7 +153,7 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
 
     /** The number of submitted commands whose results have reached their clients. */
     public int results() {
-        return requests == null ? 0 : requests.results();
+        return requests.results();
     }
 
     /** Closes the application's state machines. */

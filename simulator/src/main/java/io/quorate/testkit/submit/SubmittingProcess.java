@@ -12,6 +12,7 @@ import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,12 +89,16 @@ final class SubmittingProcess implements SimServer.Instance {
                             if (failure == null) {
                                 requests.onResult(request, result);
                                 isSatisfied |= isLast;
-                            } else if (failure instanceof ConsensusException known) {
+                            } else if (causeOf(failure) instanceof ConsensusException known) {
                                 requests.onError(request, known.error());
                             } else {
                                 host.fail("request " + request.number() + " fails with " + failure);
                             }
                         });
+    }
+
+    private static @Nullable Throwable causeOf(Throwable failure) {
+        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
     private void read() {
