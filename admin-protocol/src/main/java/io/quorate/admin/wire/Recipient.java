@@ -18,9 +18,6 @@ public record Recipient(OptionalInt group, Optional<NodeId> member) {
     /** The only replica behind the endpoint. */
     public static final Recipient ENDPOINT = new Recipient(OptionalInt.empty(), Optional.empty());
 
-    /** The mode in the status of a replica whose port passes calls on. */
-    public static final String APPLICATION_MODE = "application";
-
     public static final String GROUP_HEADER = "quorate-group";
     private static final String MEMBER_HEADER = "quorate-member";
 

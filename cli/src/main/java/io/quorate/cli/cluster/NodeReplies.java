@@ -2,6 +2,7 @@ package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
 import io.quorate.admin.json.StoppedNodes;
+import io.quorate.admin.status.GroupStatus;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.Failure;
 import io.quorate.kv.client.KvClientConfig;
@@ -68,7 +69,7 @@ public record NodeReplies(
                         NodeId id = NodeId.of(member.getNode());
                         // All replicas of an application relay, and one is enough.
                         if (!hasReplied(reply.getCluster(), id)
-                                && (!NodeRoute.isApplication(reply)
+                                && (!GroupStatus.isOfApplication(reply)
                                         || relayed.add(reply.getCluster() + "/" + id))) {
                             routes.add(
                                     NodeRoute.parse(route)

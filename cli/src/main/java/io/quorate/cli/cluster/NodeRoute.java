@@ -1,6 +1,6 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.admin.wire.Recipient;
+import io.quorate.admin.status.GroupStatus;
 import io.quorate.api.NodeId;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.v1.StatusReply;
@@ -28,13 +28,9 @@ record NodeRoute(String endpoint, Optional<NodeId> behind) {
      */
     NodeRoute toMember(StatusReply reply, NodeId member, String clientAddress) {
         // An application's client addresses, if it has any, speak its own protocol.
-        return isApplication(reply)
+        return GroupStatus.isOfApplication(reply)
                 ? new NodeRoute(endpoint, Optional.of(member))
                 : to(clientAddress);
-    }
-
-    static boolean isApplication(StatusReply reply) {
-        return reply.getMode().equals(Recipient.APPLICATION_MODE);
     }
 
     /** Reads the text of a route. */

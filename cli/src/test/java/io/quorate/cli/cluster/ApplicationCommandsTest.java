@@ -9,9 +9,12 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.cli.Cli;
 import io.quorate.cli.command.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +72,39 @@ class ApplicationCommandsTest {
         assertThat(third.admin().members().toCompletableFuture().join().voters())
                 .containsOnly(NodeId.of(2), NodeId.of(3));
         assertThat(Application.add(third, 1)).endsWith("6");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, 1", "paxos, 1", "raft, 2"})
+    void removesTheNodeAtTheOnlyEndpoint(String engine, int leader) {
+        List<Replica> replicas =
+                Stream.of(1, 2, 3).map(node -> app.start(node, 3, engine)).toList();
+        Application.add(replicas.get(0), 1);
+        app.done(1, "cluster transfer-leader " + leader);
+
+        assertThat(app.done(1, "cluster remove 1").out())
+                .contains(app.address(2))
+                .doesNotContain(app.address(1));
+    }
+
+    @Test
+    void replacesAWipedNode() throws Exception {
+        List<Replica> replicas =
+                Stream.of(1, 2, 3).map(node -> app.start(node, 3, "raft")).toList();
+        Application.add(replicas.get(2), 5);
+        app.stop(3);
+        Files.move(app.data(3), folder.resolve("lost"));
+
+        CompletableFuture<Cli> replacing =
+                CompletableFuture.supplyAsync(
+                        () -> app.done(1, "cluster replace 3"), task -> new Thread(task).start());
+        app.await(2, "cluster members", "learner");
+        Replica replaced = app.start(3, 3, "raft");
+
+        assertThat(replacing.join().err() + replacing.join().out())
+                .contains("was replaced, and is a voter");
+        app.stop(1);
+        assertThat(Application.add(replaced, 1)).endsWith("6");
     }
 
     @Test

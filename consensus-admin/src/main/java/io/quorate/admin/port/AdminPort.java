@@ -46,6 +46,10 @@ final class AdminPort implements AdminPortProvider.Port {
         PortMethods methods = new PortMethods(credentials.guard(), this::service);
         parts.add(new PortServer(settings, credentials.sslContext(), methods));
         LOG.info("node {} has opened its admin port at {}", plan.self(), settings.address());
+        if (settings.exposesTokens()) {
+            LOG.warn(
+                    "the admin port has users but no tls_certificate, so tokens can be read in transit");
+        }
     }
 
     private ApplicationService service() {

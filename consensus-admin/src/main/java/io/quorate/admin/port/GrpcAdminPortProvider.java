@@ -1,9 +1,13 @@
 package io.quorate.admin.port;
 
 import io.quorate.api.AdminPortProvider;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
+import io.quorate.api.library.Library;
 import io.quorate.api.support.OpenParts;
+import io.quorate.kv.v1.StatusRequest;
 import java.util.List;
 
 /** Opens admin ports that speak gRPC, as the {@code quorate} command does. */
@@ -31,6 +35,20 @@ public final class GrpcAdminPortProvider implements AdminPortProvider {
     public Port open(Plan plan) {
         PortSettings settings = new PortSettings(plan);
         SettingProblem.refuse(settings.problems());
-        return OpenParts.open(parts -> new AdminPort(plan, settings, parts));
+        SettingProblem.refuse(
+                Library.PROTOBUF
+                        .problem("the admin port", () -> StatusRequest.getDefaultInstance())
+                        .stream()
+                        .toList());
+        try {
+            return OpenParts.open(parts -> new AdminPort(plan, settings, parts));
+        } catch (LinkageError e) {
+            throw new ConsensusException(
+                    new ConsensusError.Invalid(
+                            "the admin port cannot run on the application's gRPC, Netty and Guava ("
+                                    + e
+                                    + "); upgrade them, or depend on io.quorate:quorate-shaded"),
+                    e);
+        }
     }
 }

@@ -167,6 +167,13 @@ final class PortSettings {
         return file(USERS);
     }
 
+    /** Whether callers on other machines would send their tokens as plain text. */
+    boolean exposesTokens() {
+        return isGiven(USERS)
+                && !isGiven(TLS_CERTIFICATE)
+                && !HostPort.isLoopback(address().host());
+    }
+
     AdminAccess access() {
         if (values.text(ADMIN).equals(AUTO)) {
             return isGiven(USERS) ? AdminAccess.OPEN : AdminAccess.LOCAL;

@@ -96,6 +96,7 @@ public final class AdminAnswers {
                         members ->
                                 ChangeMembersReply.newBuilder()
                                         .setVersion(members.version())
+                                        .setLeft(!members.contains(group.context().self()))
                                         .build())
                 .exceptionallyCompose(AdminAnswers::changeFailed);
     }

@@ -26,6 +26,10 @@ final class AdminCalls implements AutoCloseable {
         return Duration.ofNanos(calls.timeoutNanos());
     }
 
+    boolean hasOneEndpoint() {
+        return calls.routes().hasOneEndpoint();
+    }
+
     /** The deadline of a call that starts now, by {@link System#nanoTime}. */
     long deadline() {
         return calls.deadline();

@@ -49,6 +49,14 @@ public record ClusterMembers(
                 .map(known -> Math.max(0, decided - known.matched()));
     }
 
+    /** This view, with the members after a change. */
+    ClusterMembers after(Membership changed) {
+        Map<NodeId, Progress> remaining = new TreeMap<>(progress);
+        remaining.keySet().removeIf(member -> !changed.contains(member));
+        return new ClusterMembers(
+                node, changed, leader.filter(changed::contains), epoch, decided, remaining);
+    }
+
     static ClusterMembers of(MembersReply reply) {
         List<Member> members = new ArrayList<>();
         Map<NodeId, Progress> progress = new TreeMap<>();

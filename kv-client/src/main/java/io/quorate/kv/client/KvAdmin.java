@@ -3,6 +3,7 @@ package io.quorate.kv.client;
 import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
 import io.quorate.admin.v1.ChangeEngineRequest;
+import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
 import io.quorate.admin.v1.FoundReply;
 import io.quorate.admin.v1.FoundRequest;
@@ -13,6 +14,7 @@ import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipReply;
 import io.quorate.admin.v1.TransferLeadershipRequest;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
@@ -232,9 +234,11 @@ public final class KvAdmin implements AutoCloseable {
                 return now;
             }
             requireVersion(now.membership().version(), ifVersion);
+            ChangeMembersReply reply;
             try {
-                ChangeMembersRequest request = request(now, wanted, forced);
-                calls.write(KvMethod.CHANGE_MEMBERS, request, deadline);
+                reply =
+                        calls.write(
+                                KvMethod.CHANGE_MEMBERS, request(now, wanted, forced), deadline);
             } catch (KvClientException e) {
                 if (!RETRIABLE.contains(e.code()) || !calls.awaitRetry(attempt, deadline)) {
                     throw failureOfChange(e, mayHaveTakenEffect);
@@ -247,7 +251,9 @@ public final class KvAdmin implements AutoCloseable {
                 }
                 continue;
             }
-            return members(calls.deadline(), true);
+            return reply.getLeft() && calls.hasOneEndpoint()
+                    ? now.after(new Membership(reply.getVersion(), wanted))
+                    : members(calls.deadline(), true);
         }
     }
 

@@ -107,6 +107,10 @@ final class Routes implements AutoCloseable {
         return endpoints.get((from + 1) % endpoints.size());
     }
 
+    boolean hasOneEndpoint() {
+        return config.endpoints().size() == 1;
+    }
+
     /** Whether the endpoint is listed in the config. */
     boolean isConfigured(String endpoint) {
         return config.endpoints().contains(endpoint);

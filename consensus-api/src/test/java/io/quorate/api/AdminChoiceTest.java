@@ -1,0 +1,22 @@
+package io.quorate.api;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AdminChoiceTest {
+
+    private record Named(String name, String description) implements Provider {}
+
+    @Test
+    void namesTheMissingModule() {
+        AdminChoice choice = new AdminChoice("127.0.0.1:7200", Map.of());
+        Provider part = new Named("part", "");
+
+        assertThatThrownBy(() -> choice.open(NodeId.of(1), part, part, Path.of("data")))
+                .isInstanceOf(ConsensusException.class)
+                .hasMessageContaining("io.quorate:consensus-admin");
+    }
+}
