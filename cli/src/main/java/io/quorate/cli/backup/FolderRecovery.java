@@ -1,11 +1,13 @@
 package io.quorate.cli.backup;
 
-import io.quorate.admin.v1.BackupHeader;
 import io.quorate.api.ClusterId;
 import io.quorate.api.NodeId;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.FolderMembers;
+import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.backup.Salvage;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
@@ -37,7 +39,7 @@ public final class FolderRecovery {
      * @param file the backup that the new cluster begins with
      * @param cluster the new name
      */
-    public record Result(Path file, BackupHeader header, ClusterId cluster) {}
+    public record Result(Path file, BackupInfo info, ClusterId cluster) {}
 
     public FolderRecovery(ClusterFolder folder, Consumer<String> notices) {
         this.folder = folder;
@@ -53,8 +55,7 @@ public final class FolderRecovery {
     /** Whether an interrupted recovery has already renamed the cluster. */
     public boolean isCommitted() throws IOException {
         Path file = folder.recoveryBackup();
-        return Files.exists(file)
-                && !Backup.readHeader(file).header().getCluster().equals(name().name());
+        return Files.exists(file) && !BackupFile.infoOf(file).cluster().equals(name().name());
     }
 
     /**
@@ -72,21 +73,21 @@ public final class FolderRecovery {
         if (!isCommitted()) {
             commit(file, newName, sources);
         }
-        Backup backup = Backup.open(file, done -> {});
-        BackupHeader header = backup.header();
+        BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}));
+        BackupInfo info = backup.info();
         members.dropRemoved();
         members.issueCertificates().ifPresent(notices);
         List<NodeConfig> nodes = nodes();
         List<Restoration> restorations =
                 nodes.stream().map(node -> new Restoration(node, backup)).toList();
         for (NodeConfig node : nodes) {
-            renameInUsers(node, header.getCluster());
+            renameInUsers(node, info.cluster());
             new NodeFolder(node.dataDirectory()).setAside();
         }
         Restoration.runAll(restorations, done -> {});
-        Path kept = unusedName(header.getCluster() + "-" + header.getPosition());
+        Path kept = unusedName(info.cluster() + "-" + info.position());
         DurableFiles.move(file, kept);
-        return new Result(kept, header, name());
+        return new Result(kept, info, name());
     }
 
     private void commit(Path file, ClusterId newName, List<NodeId> sources) throws IOException {
@@ -94,14 +95,14 @@ public final class FolderRecovery {
         // written.
         DurableFiles.delete(file);
         Salvage salvage =
-                Salvage.into(
+                ServerBackups.salvage(
                         file,
                         nodes().stream()
                                 .filter(node -> sources.isEmpty() || sources.contains(node.self()))
                                 .toList(),
                         notices);
         try {
-            members.rename(newName, salvage.header().getEngine());
+            members.rename(newName, salvage.info().engine());
         } catch (IOException e) {
             if (!isCommitted()) {
                 DurableFiles.delete(file);

@@ -1,16 +1,11 @@
 package io.quorate.cli.backup;
 
 import com.google.common.io.MoreFiles;
-import io.quorate.admin.v1.BackupHeader;
 import io.quorate.api.Beginning;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineProvider;
-import io.quorate.api.LogListener;
 import io.quorate.api.Membership;
 import io.quorate.api.Providers;
-import io.quorate.api.ReplicaLog;
 import io.quorate.api.Settings;
-import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
@@ -20,9 +15,12 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.state.RestoredState;
+import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.backup.SetAside;
+import io.quorate.runtime.generation.FirstStorage;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
 import io.quorate.server.node.Node;
 import java.io.BufferedInputStream;
@@ -37,7 +35,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the data directory of a node of a new cluster from a backup. The directory may exist
@@ -54,7 +51,7 @@ public final class Restoration {
     private static final Set<String> IGNORED = Set.of(STAGING, "lost+found");
 
     private final NodeConfig config;
-    private final Backup backup;
+    private final BackupFile backup;
     private final Path target;
     private final Path staging;
     private final Consumer<Path> removeFolder;
@@ -62,11 +59,11 @@ public final class Restoration {
     /**
      * @throws IllegalArgumentException if a node with this config cannot be restored
      */
-    public Restoration(NodeConfig config, Backup backup) {
+    public Restoration(NodeConfig config, BackupFile backup) {
         this(config, backup, Folders::remove);
     }
 
-    Restoration(NodeConfig config, Backup backup, Consumer<Path> removeFolder) {
+    Restoration(NodeConfig config, BackupFile backup, Consumer<Path> removeFolder) {
         this.config = config;
         this.backup = backup;
         this.target = config.dataDirectory().toAbsolutePath();
@@ -92,7 +89,7 @@ public final class Restoration {
     }
 
     private void requireNewName() {
-        if (config.cluster().name().equals(backup.header().getCluster())) {
+        if (config.cluster().name().equals(backup.info().cluster())) {
             throw new IllegalArgumentException(
                     "the backup is of a cluster that is also called '"
                             + config.cluster()
@@ -141,7 +138,7 @@ public final class Restoration {
         }
         int restored = nodes.size() - pending.size();
         for (Restoration node : pending) {
-            long before = restored++ * node.backup.header().getSize();
+            long before = restored++ * node.backup.info().size();
             try {
                 node.run(done -> progress.accept(before + done));
             } catch (IOException | RuntimeException e) {
@@ -154,8 +151,8 @@ public final class Restoration {
     }
 
     private String backupId() {
-        BackupHeader header = backup.header();
-        return header.getCluster() + " " + header.getPosition() + " " + header.getTimeMillis();
+        BackupInfo info = backup.info();
+        return info.cluster() + " " + info.position() + " " + info.timeMillis();
     }
 
     /** Writes the marker file, which keeps the node from starting until it is fully restored. */
@@ -247,12 +244,12 @@ public final class Restoration {
                         .allMatch(
                                 file ->
                                         IGNORED.contains(file.getFileName().toString())
-                                                || NodeFolder.isSetAside(file));
+                                                || SetAside.isSetAside(file));
     }
 
     /** Writes the engine's first log records, and the {@link RestoredState} as a snapshot. */
     private void writeStorage(Path directory, LongConsumer progress) throws IOException {
-        long position = backup.header().getPosition();
+        long position = backup.info().position();
         EngineProvider engine = Providers.engines().named(config.engine());
         Beginning beginning =
                 engine.beginning(
@@ -264,18 +261,8 @@ public final class Restoration {
                 new StorageContext(
                         config.cluster(), config.self(), config.engine(), directory, settings);
         try (Storage opened = storage().open(context)) {
-            AppendFailure failure = new AppendFailure();
-            try (ReplicaLog log = opened.openLog(Node.GROUP, failure)) {
-                log.replay((lsn, record) -> {});
-                log.append(beginning.records());
-            }
-            failure.check();
-            SnapshotStore snapshots = opened.snapshots(Node.GROUP);
-            try (SnapshotStore.Draft draft =
-                    snapshots.create(position, beginning.snapshotHeader())) {
-                writeState(draft.out(), progress);
-                draft.publish();
-            }
+            new FirstStorage(Node.GROUP, position, beginning)
+                    .writeTo(opened, out -> writeState(out, progress));
         }
     }
 
@@ -292,35 +279,13 @@ public final class Restoration {
                                         new KvStoreContext(
                                                 directory, config.kvLimits(), true, settings));
                 InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            store.restore(backup.header().getPosition(), in);
+            store.restore(backup.info().position(), in);
         }
     }
 
     private void writeState(OutputStream out, LongConsumer progress) throws IOException {
         try (InputStream saved = backup.state(progress)) {
-            RestoredState.write(backup.header().getPosition(), saved, out);
-        }
-    }
-
-    /** Records the error of a failed append to the log. */
-    private static final class AppendFailure implements LogListener {
-        private volatile @Nullable ConsensusError error;
-
-        @Override
-        public void durable(long lsn) {
-            // Closing the log waits until all records are durable.
-        }
-
-        @Override
-        public void failed(ConsensusError failure) {
-            error = failure;
-        }
-
-        void check() throws IOException {
-            ConsensusError failure = error;
-            if (failure != null) {
-                throw new IOException(failure.message());
-            }
+            RestoredState.write(backup.info().position(), saved, out);
         }
     }
 }

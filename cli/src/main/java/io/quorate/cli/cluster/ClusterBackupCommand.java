@@ -1,15 +1,15 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
-import io.quorate.admin.v1.BackupHeader;
-import io.quorate.cli.backup.BackupWriter;
-import io.quorate.cli.backup.StagedFile;
+import io.quorate.cli.backup.BackupDownload;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientException;
+import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.backup.StagedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -50,11 +50,11 @@ final class ClusterBackupCommand extends ClusterCommand {
             // Divide the time so that each remaining node gets two shares: one for the backup to
             // start, and one for a liveness check.
             try (KvAdmin admin = KvAdmin.create(endpoints.configForPart(2 * left--))) {
-                BackupHeader header = save(admin, endpoint);
+                BackupInfo info = save(admin, endpoint);
                 report(
-                        json(file, header),
+                        json(file, info),
                         "saved cluster %s as of position %s in %s"
-                                .formatted(header.getCluster(), header.getPosition(), file));
+                                .formatted(info.cluster(), info.position(), file));
                 return ExitCode.DONE;
             } catch (KvClientException e) {
                 // If all nodes fail, report an error that a node returned rather than "no answer".
@@ -64,26 +64,29 @@ final class ClusterBackupCommand extends ClusterCommand {
         throw refusal;
     }
 
-    private BackupHeader save(KvAdmin admin, String endpoint) throws IOException {
-        ProgressLine progress = new ProgressLine(err(), "bytes");
-        try (StagedFile staged = new StagedFile(file)) {
-            BackupWriter writer =
-                    new BackupWriter(staged, (done, of) -> progress.update(done, of, ""));
-            admin.backup(endpoint, local, writer);
-            BackupHeader header = writer.finish();
-            progress.end(header.getSize(), header.getSize());
-            return header;
+    private BackupInfo save(KvAdmin admin, String endpoint) throws IOException {
+        try (StagedFile staged = StagedFile.ofCommand(file)) {
+            BackupDownload download = new BackupDownload(staged, new ProgressLine(err(), "bytes"));
+            admin.backup(endpoint, local, download);
+            return download.finish();
         }
     }
 
-    static Json json(Path file, BackupHeader header) {
-        return new Json()
-                .put("file", file)
-                .put("cluster", header.getCluster())
-                .put("node", header.getNode())
-                .put("engine", header.getEngine())
-                .put("position", header.getPosition())
-                .put("stateBytes", header.getSize())
-                .put("timeMillis", header.getTimeMillis());
+    static Json json(Path file, BackupInfo info) {
+        return describe(new Json().put("file", file), info);
+    }
+
+    static Json json(BackupInfo info) {
+        return describe(new Json(), info);
+    }
+
+    private static Json describe(Json json, BackupInfo info) {
+        return json.put("cluster", info.cluster())
+                .put("node", info.node())
+                .put("engine", info.engine())
+                .put("position", info.position())
+                .put("stateBytes", info.size())
+                .put("timeMillis", info.timeMillis())
+                .put("application", info.isApplication());
     }
 }

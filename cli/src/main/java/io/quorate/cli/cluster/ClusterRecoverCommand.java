@@ -11,8 +11,11 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.kv.client.KvClient;
+import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.restore.DataFolders;
 import io.quorate.server.config.Config;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -26,15 +29,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description = {
-            "Continues a cluster of 'quorate up' that has lost a quorum of its nodes for good.",
+            "Continues a cluster on this machine that has lost a quorum of its nodes for good.",
             "Stops the nodes, saves what they still have as 'quorate cluster salvage' does, and"
                     + " restores that on all of them under a new cluster name. Addresses and"
                     + " tokens stay, and the old files are set aside. Writes may be lost, so this"
-                    + " command asks first. If it is interrupted, repeat it."
+                    + " command asks first. If it is interrupted, repeat it.",
+            "For an application, stop its replicas, and name the folders of all members by --data,"
+                    + " also the empty ones. The name stays."
         },
         footer = {
             "  quorate cluster recover",
-            "  quorate cluster recover --dir my-cluster --name second --yes --json"
+            "  quorate cluster recover --dir my-cluster --name second --yes --json",
+            "  quorate cluster recover --data data-1 data-2 data-3"
         })
 final class ClusterRecoverCommand extends ClusterCommand {
 
@@ -53,10 +59,15 @@ final class ClusterRecoverCommand extends ClusterCommand {
             description = "Uses only the files of these members (default: all).")
     private List<String> nodes = new ArrayList<>();
 
+    @Mixin private DataOption data = new DataOption();
     @Mixin private LossConsent consent = new LossConsent();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (data.isGiven()) {
+            recoverApplication(data.folders(given(), "--name", "--node", "--dir"));
+            return ExitCode.DONE;
+        }
         ClusterFolder folder = folder();
         Config config = new FolderMembers(folder).config();
         ConfigFiles.refuse(config.mistakes());
@@ -72,16 +83,36 @@ final class ClusterRecoverCommand extends ClusterCommand {
                 });
     }
 
+    private void recoverApplication(DataFolders folders) throws IOException {
+        given().refuse("needs 'quorate cluster salvage', and then 'restore'", "--group");
+        if (!folders.isRecovering()) {
+            consent.requireForApplication(
+                    "This makes a new group in %s of what is left in %s, and sets the old files aside."
+                            .formatted(data.paths(), folders.survivors()),
+                    err());
+        }
+        BackupInfo info = folders.recover(err()::println);
+        report(
+                ClusterBackupCommand.json(info)
+                        .put("directories", data.paths().stream().map(Path::toString).toList()),
+                () -> {
+                    out().printf(
+                                    "%s begin with the state of cluster %s as of position %s%n",
+                                    data.paths(), info.cluster(), info.position());
+                    printHint("next: start the replicas, each with an empty state machine");
+                });
+    }
+
     private void print(FolderRecovery.Result result) {
         report(
-                ClusterBackupCommand.json(result.file(), result.header())
+                ClusterBackupCommand.json(result.file(), result.info())
                         .put("newCluster", result.cluster()),
                 () -> {
                     out().printf(
                                     "cluster %s begins with the state of cluster %s as of position %s, which is also in %s%n",
                                     result.cluster(),
-                                    result.header().getCluster(),
-                                    result.header().getPosition(),
+                                    result.info().cluster(),
+                                    result.info().position(),
                                     result.file());
                     printHint("next: quorate up" + endpoints().again());
                 });
@@ -95,8 +126,8 @@ final class ClusterRecoverCommand extends ClusterCommand {
                 .orElseThrow(
                         () ->
                                 new UsageException(
-                                        "name the --dir of a cluster that 'quorate up' has started;"
-                                                + " for any other, see 'quorate cluster salvage --help'"));
+                                        "name the --dir of a cluster that 'quorate up' has started,"
+                                                + " or an application's --data; for any other, see 'quorate cluster salvage --help'"));
     }
 
     private ClusterId committedName(FolderRecovery recovery) {

@@ -1,17 +1,19 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
-import io.quorate.admin.v1.BackupHeader;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
-import io.quorate.cli.backup.Backup;
 import io.quorate.cli.backup.Restoration;
+import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
+import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.restore.DataFolders;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
@@ -37,14 +39,20 @@ import picocli.CommandLine.Parameters;
                     + " cluster; the name must differ.",
             "Versions, etcd's revisions and generated ids continue far above those of the saved"
                     + " cluster, so none is given out twice. Sessions end, and watchers are told to"
-                    + " read again. Counters that applications keep in values go back."
+                    + " read again. Counters that applications keep in values go back.",
+            "For an application, --data puts the backup into its replicas' empty folders. At their"
+                    + " next start they begin a new group with it, under any name. Positions and"
+                    + " fencing tokens continue far above those of the saved group."
         },
         footer = {
             "  quorate cluster restore monday.backup --config new/quorate.toml",
-            "  quorate cluster restore monday.backup --config new/quorate.toml --node 2 --json"
+            "  quorate cluster restore monday.backup --config new/quorate.toml --node 2 --json",
+            "  quorate cluster restore monday.backup --data data-1 data-2 data-3"
         })
-@Uses(Uses.JSON)
+@Uses({Uses.JSON, "--group"})
 final class ClusterRestoreCommand extends ClusterCommand {
+
+    private static final String SET_ASIDE = "--set-aside";
 
     @Parameters(paramLabel = "FILE", description = "A file that 'quorate cluster backup' wrote.")
     private Path file = Path.of("");
@@ -52,9 +60,8 @@ final class ClusterRestoreCommand extends ClusterCommand {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            required = true,
-            description = "The config of the new cluster.")
-    private Path configFile = Path.of("");
+            description = "For the key-value server: the config of the new cluster.")
+    private @Nullable Path configFile;
 
     @Option(
             names = "--node",
@@ -64,14 +71,61 @@ final class ClusterRestoreCommand extends ClusterCommand {
 
     @Mixin private SetOption overrides = new SetOption();
 
+    @Mixin private DataOption data = new DataOption();
+
+    @Option(
+            names = SET_ASIDE,
+            description =
+                    "With --data: moves a folder's present files into a subfolder, instead of"
+                            + " refusing it.")
+    private boolean setsAside;
+
     @Override
     public Integer call() throws IOException {
-        Config given = ConfigFiles.read(configFile, System.getenv(), overrides.all(), err());
-        List<NodeConfig> nodes = nodes(given);
+        if (data.isGiven()) {
+            restoreApplication(data.folders(given(), "--config", "--node", "--set"));
+        } else if (configFile != null) {
+            given().refuse("is for an application's --data", SET_ASIDE, "--group");
+            restoreServer(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err()));
+        } else {
+            throw DataOption.neitherThisNorConfig();
+        }
+        return ExitCode.DONE;
+    }
+
+    private BackupFile verified() throws IOException {
         ProgressLine checking = new ProgressLine(err(), "bytes checked");
         long all = Files.size(file);
-        Backup backup = Backup.open(file, done -> checking.update(done, all, ""));
+        BackupFile backup = BackupFile.open(file, done -> checking.update(done, all, ""));
         checking.end(all, all);
+        return backup;
+    }
+
+    private void restoreApplication(DataFolders folders) throws IOException {
+        BackupFile backup = verified();
+        BackupInfo info = backup.info();
+        int group = endpoints().group().orElse(info.group());
+        folders.restore(backup, group, setsAside);
+        report(
+                ClusterBackupCommand.json(file, info)
+                        .put("newGroup", group)
+                        .put("directories", data.paths().stream().map(Path::toString).toList()),
+                () -> {
+                    for (Path folder : data.paths()) {
+                        out().printf(
+                                        "%s%s begins with the state of cluster %s as of position %s%n",
+                                        group == 0 ? "" : "group " + group + " in ",
+                                        folder,
+                                        info.cluster(),
+                                        info.position());
+                    }
+                    printHint("next: once every member's folder has this backup, start them all");
+                });
+    }
+
+    private void restoreServer(Config given) throws IOException {
+        List<NodeConfig> nodes = nodes(given);
+        BackupFile backup = ServerBackups.checked(verified());
         // Validate all nodes before the first one is written.
         List<Restoration> restorations =
                 UsageException.ifInvalid(
@@ -81,7 +135,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
                             "warning: releases before 0.4.0 cannot open a restored cluster, despite kv.allow_downgrade; to go back to one, restore with its own command");
         }
         ProgressLine writing = new ProgressLine(err(), "bytes written");
-        long size = backup.header().getSize();
+        long size = backup.info().size();
         long total = size * restorations.size();
         if (node == null) {
             Restoration.runAll(restorations, done -> writing.update(done, total, ""));
@@ -89,26 +143,25 @@ final class ClusterRestoreCommand extends ClusterCommand {
             restorations.get(0).run(done -> writing.update(done, total, ""));
         }
         writing.end(total, total);
-        print(backup.header(), nodes, nodes.size() >= given.members().size());
-        return ExitCode.DONE;
+        print(backup.info(), nodes, nodes.size() >= given.members().size());
     }
 
-    private void print(BackupHeader header, List<NodeConfig> nodes, boolean isComplete) {
+    private void print(BackupInfo info, List<NodeConfig> nodes, boolean isComplete) {
         if (json()) {
-            out().println(json(header, nodes));
+            out().println(json(info, nodes));
             return;
         }
         for (NodeConfig each : nodes) {
             out().printf(
                             "node %s of cluster %s begins with the state of cluster %s as of position %s%n",
-                            each.self(), each.cluster(), header.getCluster(), header.getPosition());
+                            each.self(), each.cluster(), info.cluster(), info.position());
         }
         if (!isComplete) {
             out().println("do the same for all its nodes before any of them is started");
         }
     }
 
-    private Json json(BackupHeader header, List<NodeConfig> nodes) {
+    private Json json(BackupInfo info, List<NodeConfig> nodes) {
         List<Json> rows = new ArrayList<>();
         for (NodeConfig each : nodes) {
             rows.add(
@@ -117,7 +170,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
                             .put("directory", each.dataDirectory()));
         }
         NodeConfig first = nodes.get(0);
-        return ClusterBackupCommand.json(file, header)
+        return ClusterBackupCommand.json(file, info)
                 .put("newCluster", first.cluster())
                 .put("newNode", first.self().value())
                 .put("directory", first.dataDirectory())

@@ -2,12 +2,14 @@ package io.quorate.cli.cluster;
 
 import io.quorate.admin.status.ShellWord;
 import io.quorate.api.NodeId;
-import io.quorate.cli.backup.Salvage;
+import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
+import io.quorate.runtime.backup.Salvage;
+import io.quorate.runtime.restore.DataFolders;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,13 +32,15 @@ import picocli.CommandLine.Parameters;
             "It holds their newest state, and all later writes in their logs. Copy the folders of"
                     + " all surviving nodes into one server.data_dir to use them together. Their"
                     + " files do not change. Writes may be lost, so this command asks first.",
-            "It also turns the folder of a standalone node, or a copy of it, into a backup."
+            "It also turns the folder of a standalone node, or a copy of it, into a backup.",
+            "For an application, name the folders of its stopped replicas by --data."
         },
         footer = {
             "  quorate cluster salvage last.backup --config quorate.toml",
-            "  quorate cluster salvage last.backup --config quorate.toml --node 1 --yes --json"
+            "  quorate cluster salvage last.backup --config quorate.toml --node 1 --yes --json",
+            "  quorate cluster salvage last.backup --data data-1"
         })
-@Uses(Uses.JSON)
+@Uses({Uses.JSON, "--group"})
 final class ClusterSalvageCommand extends ClusterCommand {
 
     @Parameters(
@@ -46,9 +51,8 @@ final class ClusterSalvageCommand extends ClusterCommand {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            required = true,
-            description = "The config of the old cluster.")
-    private Path configFile = Path.of("");
+            description = "For the key-value server: the config of the old cluster.")
+    private @Nullable Path configFile;
 
     @Option(
             names = "--node",
@@ -58,12 +62,34 @@ final class ClusterSalvageCommand extends ClusterCommand {
     private List<String> nodes = new ArrayList<>();
 
     @Mixin private SetOption overrides = new SetOption();
+    @Mixin private DataOption data = new DataOption();
     @Mixin private LossConsent consent = new LossConsent();
 
     @Override
     public Integer call() throws IOException {
-        List<NodeConfig> survivors =
-                survivors(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err()));
+        if (data.isGiven()) {
+            salvageApplication(data.folders(given(), "--config", "--node", "--set"));
+        } else if (configFile != null) {
+            given().refuse("is for an application's --data", "--group");
+            salvageServer(
+                    survivors(
+                            ConfigFiles.read(configFile, System.getenv(), overrides.all(), err())));
+        } else {
+            throw DataOption.neitherThisNorConfig();
+        }
+        return ExitCode.DONE;
+    }
+
+    private void salvageApplication(DataFolders folders) throws IOException {
+        consent.requireForApplication(
+                "This saves what is left in %s, for a new group.".formatted(folders.survivors()),
+                err());
+        print(
+                folders.salvage(file, endpoints().group(), this::warn),
+                "next, for every member: " + restore() + " --data DIR --set-aside");
+    }
+
+    private void salvageServer(List<NodeConfig> survivors) throws IOException {
         if (survivors.get(0).mode() == DeploymentMode.REPLICATED) {
             consent.require(
                     "This saves what is left of cluster %s in %s, for a new cluster."
@@ -72,19 +98,28 @@ final class ClusterSalvageCommand extends ClusterCommand {
                                     survivors.stream().map(NodeConfig::dataDirectory).toList()),
                     err());
         }
-        Salvage salvage = Salvage.into(file, survivors, text -> err().println("warning: " + text));
+        print(
+                ServerBackups.salvage(file, survivors, this::warn),
+                "next, with the config of a new cluster: " + restore() + " --config NEW.toml");
+    }
+
+    private String restore() {
+        return "quorate cluster restore " + ShellWord.of(file);
+    }
+
+    private void warn(String text) {
+        err().println("warning: " + text);
+    }
+
+    private void print(Salvage salvage, String next) {
         report(
-                ClusterBackupCommand.json(file, salvage.header())
+                ClusterBackupCommand.json(file, salvage.info())
                         .put("committed", salvage.applied())
                         .put("nodes", salvage.nodes().stream().map(NodeId::value).toList()),
                 () -> {
                     out().println(salvage.summary());
-                    printHint(
-                            "next, with the config of a new cluster: quorate cluster restore "
-                                    + ShellWord.of(file)
-                                    + " --config NEW.toml");
+                    printHint(next);
                 });
-        return ExitCode.DONE;
     }
 
     private List<NodeConfig> survivors(Config config) {

@@ -17,16 +17,6 @@ final class LossConsent {
     /** The launcher script sets this property if standard error is a terminal. */
     private static final String TERMINAL = "quorate.terminal";
 
-    private static final String RISKS =
-            """
-            Without a quorum, nobody can tell which of the last writes were committed:
-            - Acknowledged writes that reached only the lost nodes are lost. Their
-              versions are not used again, but a lock may be granted twice.
-            - Writes that were never acknowledged may take effect.
-            - Nodes that return cannot join the new cluster. A quorum of them would
-              continue the old one, so never start them with the old config.
-            If the lost nodes can still be started, do that instead: it loses nothing.""";
-
     @Option(names = "--yes", description = "Accepts that writes may be lost, without asking.")
     private boolean yes;
 
@@ -37,8 +27,29 @@ final class LossConsent {
      * @throws IllegalStateException if the operator declines
      */
     void require(String plan, PrintWriter err) throws IOException {
+        require(plan, risks("versions", "the old config"), err);
+    }
+
+    /** As {@link #require(String, PrintWriter)}, for an application's group. */
+    void requireForApplication(String plan, PrintWriter err) throws IOException {
+        require(plan, risks("positions", "their old files"), err);
+    }
+
+    private static String risks(String numbers, String oldStart) {
+        return """
+            Without a quorum, nobody can tell which of the last writes were committed:
+            - Acknowledged writes that reached only the lost nodes are lost. Their
+              %s are not used again, but a lock may be granted twice.
+            - Writes that were never acknowledged may take effect.
+            - Nodes that return cannot join the new cluster. A quorum of them would
+              continue the old one, so never start them with %s.
+            If the lost nodes can still be started, do that instead: it loses nothing."""
+                .formatted(numbers, oldStart);
+    }
+
+    private void require(String plan, String risks, PrintWriter err) throws IOException {
         err.println(plan);
-        err.println(RISKS);
+        err.println(risks);
         if (yes) {
             return;
         }

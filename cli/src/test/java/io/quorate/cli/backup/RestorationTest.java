@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.NodeId;
 import io.quorate.cli.Cli;
 import io.quorate.cli.local.LocalClusterConfig;
+import io.quorate.runtime.backup.BackupFile;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
@@ -45,7 +46,7 @@ class RestorationTest {
 
         new Restoration(
                         node,
-                        Backup.open(file, done -> {}),
+                        ServerBackups.checked(BackupFile.open(file, done -> {})),
                         staging -> {
                             throw new UncheckedIOException(new IOException("in use"));
                         })

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.NodeId;
 import io.quorate.cli.Cli;
-import io.quorate.cli.backup.Backup;
 import io.quorate.cli.backup.Restoration;
+import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.local.LocalClusterConfig;
+import io.quorate.runtime.backup.BackupFile;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfig;
@@ -151,6 +152,9 @@ class BackupCommandsTest {
 
         Files.writeString(config, newCluster("other", "raft").toml(folder));
         assertThat(restore(file, config, "9").exit()).isEqualTo(2);
+        Cli asApplication =
+                Cli.run("cluster", "restore", file.toString(), "--data", folder + "/data");
+        assertThat(asApplication.err()).contains("is a backup of the key-value server");
         byte[] whole = Files.readAllBytes(file);
         Path bad = directory.resolve("bad.backup");
         for (int at = 0; at < whole.length; at += Math.max(1, whole.length / 40)) {
@@ -242,7 +246,7 @@ class BackupCommandsTest {
         Path config = folder.resolve("quorate.toml");
         Files.writeString(config, newCluster("all", "raft").toml(folder));
         Config read = new ConfigReader().read(config, Map.of(), List.of());
-        Backup backup = Backup.open(file, done -> {});
+        BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}));
         List<Restoration> nodes = new ArrayList<>();
         List<Path> data = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
@@ -250,7 +254,7 @@ class BackupCommandsTest {
             nodes.add(new Restoration(node, backup));
             data.add(node.dataDirectory());
         }
-        long first = backup.header().getSize();
+        long first = backup.info().size();
         assertThatThrownBy(
                         () ->
                                 Restoration.runAll(

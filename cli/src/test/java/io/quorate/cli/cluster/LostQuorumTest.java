@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.ClusterId;
 import io.quorate.cli.Cli;
-import io.quorate.cli.backup.Salvage;
+import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.cli.local.Folders;
 import io.quorate.server.config.NodeConfig;
@@ -195,7 +195,7 @@ class LostQuorumTest {
             cluster.kill(1, 2, 3);
             writeAnotherHistory(cluster, 2, 3);
             // The state after a crash that follows the renaming.
-            Salvage.into(
+            ServerBackups.salvage(
                     cluster.folder().recoveryBackup(),
                     List.of(cluster.config(1), cluster.config(2), cluster.config(3)),
                     warning -> {});

@@ -7,6 +7,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 import java.util.zip.CRC32C;
@@ -21,17 +23,29 @@ import java.util.zip.CheckedOutputStream;
 public record BackupSource(BackupInfo info, int crc32c, InputStream bytes)
         implements AutoCloseable {
 
+    /** Writes a state, and returns its position. */
+    public interface Content {
+        long writeTo(OutputStream out) throws IOException;
+
+        static Content of(StateSnapshot state) {
+            return out -> {
+                state.writeTo(out);
+                return state.position();
+            };
+        }
+    }
+
     /**
      * Copies a state into a temporary file, because a backup's header needs its size. Fails if the
      * file would exceed the disk space that {@code space} allows.
      */
-    static BackupSource copy(
-            BackupOrigin origin, String engine, StateSnapshot state, SpareSpace space)
+    static BackupSource copy(BackupOrigin origin, String engine, Content state, SpareSpace space)
             throws IOException {
+        Path path = space.folder().resolve("backup-" + UUID.randomUUID() + ".part");
+        StagedFile.createPrivate(path);
         FileChannel file =
                 FileChannel.open(
-                        space.folder().resolve("backup-" + UUID.randomUUID() + ".part"),
-                        StandardOpenOption.CREATE_NEW,
+                        path,
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.DELETE_ON_CLOSE);
@@ -41,16 +55,27 @@ public record BackupSource(BackupInfo info, int crc32c, InputStream bytes)
                     new BufferedOutputStream(
                             new CheckedOutputStream(
                                     space.limit(Channels.newOutputStream(file)), crc));
-            state.writeTo(out);
+            long position = state.writeTo(out);
             out.flush();
             return new BackupSource(
-                    BackupInfo.of(origin, engine, state.position(), file.size()),
+                    BackupInfo.of(origin, engine, position, file.size()),
                     (int) crc.getValue(),
                     Channels.newInputStream(file.position(0)));
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
         }
+    }
+
+    /** Opens a state that is in a file already. */
+    public static BackupSource ofFile(BackupOrigin origin, String engine, long position, Path file)
+            throws IOException {
+        CRC32C crc = new CRC32C();
+        long size = Files.copy(file, new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
+        return new BackupSource(
+                BackupInfo.of(origin, engine, position, size),
+                (int) crc.getValue(),
+                Files.newInputStream(file));
     }
 
     @Override

@@ -8,9 +8,12 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.StateSnapshot;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.support.DaemonThreads;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -107,6 +110,42 @@ public final class BackupTaker {
                 Files.isDirectory(folder) ? folder : Path.of(System.getProperty("java.io.tmpdir")));
     }
 
+    /**
+     * Saves a backup in a new file, on a thread of its own.
+     *
+     * @param local as for {@link #take(boolean)}
+     * @return completes with the backup's position
+     */
+    public CompletionStage<Long> save(Path file, boolean local) {
+        CompletableFuture<Long> saved = new CompletableFuture<>();
+        Runnable task =
+                () -> {
+                    try {
+                        saved.complete(saveNow(file, local));
+                    } catch (RuntimeException | Error e) {
+                        saved.completeExceptionally(e);
+                    }
+                };
+        DaemonThreads.create("backup-" + origin.node(), task).start();
+        return saved;
+    }
+
+    private long saveNow(Path file, boolean local) {
+        try (StagedFile staged = new StagedFile(file);
+                BackupSource source = take(local, staged.folder())) {
+            return BackupWriter.save(source, staged).position();
+        } catch (FileAlreadyExistsException e) {
+            throw new ConsensusException(
+                    new ConsensusError.Invalid(file + " exists, and a backup overwrites no file"),
+                    e);
+        } catch (IOException e) {
+            throw new ConsensusException(
+                    new ConsensusError.StorageFailed(file + " cannot be written: " + e), e);
+        } catch (InterruptedException e) {
+            throw new ConsensusException(new ConsensusError.Closed(), e);
+        }
+    }
+
     private BackupSource take(boolean local, Path scratch)
             throws IOException, InterruptedException {
         long position = local ? engine.status().applied() : awaitAcknowledged();
@@ -114,7 +153,8 @@ public final class BackupTaker {
             if (state.position() == 0) {
                 throw nothingToSave();
             }
-            return BackupSource.copy(origin, engine.name(), state, SpareSpace.in(scratch));
+            return BackupSource.copy(
+                    origin, engine.name(), BackupSource.Content.of(state), SpareSpace.in(scratch));
         }
     }
 

@@ -1,6 +1,6 @@
 /**
  * Backups of a group: their file, taking one, salvaging one from the files of stopped nodes, and
- * beginning a new group with one. Applications use {@code Backups}; the other classes are internal.
+ * beginning a new group with one. Internal.
  */
 @NullMarked
 package io.quorate.runtime.backup;

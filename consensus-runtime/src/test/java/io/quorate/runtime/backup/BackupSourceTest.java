@@ -45,7 +45,8 @@ class BackupSourceTest {
     @Test
     void aStateThatJustFitsIsCopied() throws IOException {
         SpareSpace space = new SpareSpace(folder, () -> SIZE - state.written);
-        try (BackupSource source = BackupSource.copy(ORIGIN, "raft", state, space)) {
+        try (BackupSource source =
+                BackupSource.copy(ORIGIN, "raft", BackupSource.Content.of(state), space)) {
             assertThat(source.info().size()).isEqualTo(SIZE);
         }
     }
@@ -53,7 +54,10 @@ class BackupSourceTest {
     @Test
     void aCopyEndsWhenOthersHaveTakenTheSpace() {
         SpareSpace space = new SpareSpace(folder, () -> state.written == 0 ? SIZE : 0);
-        assertThatThrownBy(() -> BackupSource.copy(ORIGIN, "raft", state, space))
+        assertThatThrownBy(
+                        () ->
+                                BackupSource.copy(
+                                        ORIGIN, "raft", BackupSource.Content.of(state), space))
                 .hasMessageStartingWith(folder + " has no space to spare");
         assertThat(state.written).isLessThan(SIZE / 2);
         assertThat(folder).isEmptyDirectory();

@@ -1,9 +1,8 @@
 package io.quorate.server.config;
 
-import com.google.common.io.MoreFiles;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.DirectoryLock;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.runtime.backup.SetAside;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,8 +28,6 @@ public final class NodeFolder {
 
     /** A folder that some file systems create at their root. It does not belong to the node. */
     private static final String LOST_AND_FOUND = "lost+found";
-
-    private static final String SET_ASIDE = "set-aside-";
 
     private static final Pattern NAME = Pattern.compile("node-([1-9]\\d{0,4})");
 
@@ -58,11 +55,6 @@ public final class NodeFolder {
         return nearest != null && Files.isDirectory(nearest) && !hasLog();
     }
 
-    /** Whether an entry of a node's folder holds files that {@link #setAside} has moved. */
-    public static boolean isSetAside(Path entry) {
-        return String.valueOf(entry.getFileName()).startsWith(SET_ASIDE);
-    }
-
     /**
      * Moves the files of a stopped node into a new subfolder, since the folder itself may be a
      * mount point. The log moves last, so an interruption never leaves a store without its log.
@@ -71,52 +63,14 @@ public final class NodeFolder {
      * @throws IOException also if the node runs, or keeps its log or store on another disk
      */
     public Optional<Path> setAside() throws IOException {
-        List<Path> entries = entriesToSetAside();
-        if (entries.isEmpty()) {
-            return Optional.empty();
-        }
-        int number = 1;
-        while (Files.exists(folder.resolve(SET_ASIDE + number))) {
-            number++;
-        }
-        Path aside = folder.resolve(SET_ASIDE + number);
-        DurableFiles.createDirectories(aside);
-        for (Path entry : entries) {
-            DurableFiles.move(entry, aside.resolve(entry.getFileName()));
-        }
-        // The file "reserve" only sets disk space aside, and the next start creates it again.
-        DurableFiles.delete(aside.resolve("reserve"));
-        return Optional.of(aside);
-    }
-
-    private List<Path> entriesToSetAside() throws IOException {
-        List<Path> entries = new ArrayList<>();
-        for (Path entry :
-                Files.isDirectory(folder) ? MoreFiles.listFiles(folder) : List.<Path>of()) {
-            boolean isFolder = Files.isDirectory(entry);
-            if (entry.endsWith(LOST_AND_FOUND)
-                    || isSetAside(entry)
-                    || (isFolder && new NodeFolder(entry).isEmpty())) {
-                continue;
-            }
-            if (isFolder) {
-                requireMovable(entry);
-            }
-            entries.add(entry);
-        }
+        List<Path> entries = new ArrayList<>(SetAside.dataIn(folder));
         entries.sort(Comparator.comparing(entry -> entry.endsWith(NodeConfig.CONSENSUS_FOLDER)));
-        return entries;
-    }
-
-    private void requireMovable(Path entry) throws IOException {
-        if (DirectoryLock.isTaken(entry.toRealPath())) {
-            throw new IOException(entry + " is in use: stop the node first");
+        Optional<Path> aside = SetAside.move(folder, entries);
+        if (aside.isPresent()) {
+            // The file "reserve" only sets disk space aside, and the next start creates it again.
+            DurableFiles.delete(aside.get().resolve("reserve"));
         }
-        if (Files.isSymbolicLink(entry)
-                || !Files.getFileStore(entry).equals(Files.getFileStore(folder))) {
-            throw new IOException(
-                    entry + " is a link or a mount point: move its files away, and try again");
-        }
+        return aside;
     }
 
     /** Whether the folder holds no files of a node. */

@@ -1,8 +1,6 @@
 package io.quorate.server.node;
 
-import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
@@ -13,9 +11,9 @@ import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.backup.SurvivingLogs;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.Engines;
-import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.Survivors;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
@@ -31,9 +29,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,30 +60,14 @@ public record SalvagedState(
         if (configs.get(0).mode() == DeploymentMode.STANDALONE) {
             return ofStandalone(configs.get(0), scratch.resolve("state"));
         }
-        Map<NodeId, StoredGroup> logs = new TreeMap<>();
-        try {
+        Engines engines = Engines.onClassPath(configs.get(0)::engineSettings);
+        try (SurvivingLogs logs = new SurvivingLogs(Node.GROUP, engines, warnings)) {
             for (NodeConfig config : configs) {
-                openLog(config, configs.size() == 1, warnings)
-                        .ifPresent(log -> logs.put(config.self(), log));
-            }
-            NodeConfig first = configs.get(0);
-            Survivors survivors =
-                    new Survivors(
-                            logs,
-                            Node.GROUP,
-                            Membership.initial(first.members()),
-                            Engines.onClassPath(first::engineSettings));
-            List<NodeConfig> usable = new ArrayList<>();
-            for (NodeConfig config : configs) {
-                if (logs.containsKey(config.self()) && !survivors.nodes().contains(config.self())) {
-                    warnings.accept("node " + config.self() + " is left out: it has lost its data");
-                } else {
-                    usable.add(config);
+                if (new NodeFolder(config.dataDirectory()).hasLog()) {
+                    openLog(logs, config, configs.size() == 1, warnings);
                 }
             }
-            return build(first, usable, survivors, scratch, warnings);
-        } finally {
-            logs.values().forEach(StoredGroup::close);
+            return build(configs, logs, scratch, warnings);
         }
     }
 
@@ -111,84 +90,45 @@ public record SalvagedState(
                 .orElse(null);
     }
 
-    private static Optional<StoredGroup> openLog(
-            NodeConfig config, boolean isAlone, Consumer<String> warnings) {
-        if (!new NodeFolder(config.dataDirectory()).hasLog()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(
-                    StoredGroup.open(
-                            Providers.storages().named(config.storage())::openForTrial,
-                            config.storageContext(config.engine()),
-                            Node.GROUP));
-        } catch (ConsensusException e) {
-            if (!(e.error() instanceof ConsensusError.Corrupt)) {
-                throw e;
-            }
-            warnings.accept("node " + config.self() + " has damaged files: " + e.getMessage());
-            return openDamagedLog(config, isAlone, warnings);
-        }
-    }
-
     /**
-     * Opens what is left of a damaged log. A completely unreadable log is tolerated only if no
-     * other node is being salvaged, since without its log this node's history cannot be compared
-     * with theirs.
+     * A completely unreadable log is tolerated only if no other node is being salvaged, since
+     * without its log this node's history cannot be compared with theirs.
      */
-    private static Optional<StoredGroup> openDamagedLog(
-            NodeConfig config, boolean isAlone, Consumer<String> warnings) {
+    private static void openLog(
+            SurvivingLogs logs, NodeConfig config, boolean isAlone, Consumer<String> warnings) {
         try {
-            return Optional.of(
-                    Survivors.openDamaged(
-                            config.storageContext(config.engine()),
-                            Node.GROUP,
-                            Engines.onClassPath(config::engineSettings)));
-        } catch (ConsensusException e) {
-            String problem =
-                    "the log of node " + config.self() + " cannot be read: " + e.getMessage();
+            logs.open(
+                    Providers.storages().named(config.storage()),
+                    config.storageContext(config.engine()));
+        } catch (SurvivingLogs.UnreadableLogException e) {
             if (!isAlone) {
                 throw new IllegalStateException(
-                        problem
+                        e.getMessage()
                                 + "; by --node, choose either the other nodes, or this node's store alone",
                         e);
             }
-            warnings.accept(problem);
-            return Optional.empty();
+            warnings.accept(String.valueOf(e.getMessage()));
         }
     }
 
     private static SalvagedState build(
-            NodeConfig first,
-            List<NodeConfig> configs,
-            Survivors survivors,
-            Path scratch,
-            Consumer<String> warnings)
+            List<NodeConfig> configs, SurvivingLogs logs, Path scratch, Consumer<String> warnings)
             throws IOException {
+        NodeConfig first = configs.get(0);
+        Survivors survivors = logs.survivors();
         Path file = scratch.resolve("state");
         try (KvStore store = stores(first).open(storeContext(first, scratch))) {
             VersionedStore versioned = new VersionedStore(store);
             StateMachine state = new KvStateMachine(versioned);
             List<NodeId> nodes = new ArrayList<>();
             for (NodeConfig config : configs) {
-                if (takeStore(config, state, file, warnings)
-                        || survivors.nodes().contains(config.self())) {
+                if (!logs.isLeftOut(config.self(), survivors)
+                        && (takeStore(config, state, file, warnings)
+                                || survivors.nodes().contains(config.self()))) {
                     nodes.add(config.self());
                 }
             }
-            survivors.restoreNewestSnapshot(state);
-            long applied = state.lastApplied();
-            survivors
-                    .replay(state)
-                    .ifPresent(
-                            position ->
-                                    warnings.accept(
-                                            "the write at position "
-                                                    + position
-                                                    + " is damaged; it and all later ones are left out"));
-            if (state.lastApplied() == 0) {
-                throw new IllegalStateException("no node on this machine has any data left");
-            }
+            long applied = logs.advance(survivors, state);
             return new SalvagedState(
                     file,
                     applied,

@@ -1,4 +1,4 @@
-package io.quorate.cli.backup;
+package io.quorate.runtime.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,6 @@
-package io.quorate.cli.backup;
+package io.quorate.runtime.backup;
 
 import io.quorate.api.support.DurableFiles;
-import io.quorate.cli.tls.SecretFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,11 +8,12 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.UUID;
 
 /**
- * A new file that is written under a temporary name, and renamed when it is complete and durable,
- * so that a partial file is never mistaken for a complete one. Only its owner may read it.
+ * Internal: a new file that is written under a temporary name, and renamed when it is complete and
+ * durable, so that a partial file is never mistaken for a complete one. Only its owner may read it.
  */
 public final class StagedFile implements AutoCloseable {
     private final Path file;
@@ -34,9 +34,36 @@ public final class StagedFile implements AutoCloseable {
         // Unique, so that concurrent or interrupted commands do not collide with this one.
         this.temporary =
                 file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
-        SecretFiles.create(temporary);
-        temporary.toFile().deleteOnExit();
+        createPrivate(temporary);
         this.out = new FileOutputStream(temporary.toFile());
+    }
+
+    /** For a command, whose user may interrupt it: the JVM's exit deletes the temporary file. */
+    public static StagedFile ofCommand(Path path) throws IOException {
+        StagedFile staged = new StagedFile(path);
+        staged.temporary.toFile().deleteOnExit();
+        return staged;
+    }
+
+    /**
+     * Creates an empty file that is never readable by others, not even for a moment.
+     *
+     * @throws FileAlreadyExistsException if it exists
+     */
+    public static void createPrivate(Path file) throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(
+                    file,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+        } else {
+            Files.createFile(file);
+        }
+    }
+
+    /** The folder of the file. */
+    public Path folder() {
+        return file.resolveSibling("");
     }
 
     /** The content, unbuffered. The caller must not close it. */

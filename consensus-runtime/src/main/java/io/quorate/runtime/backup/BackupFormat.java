@@ -1,8 +1,7 @@
-package io.quorate.cli.backup;
+package io.quorate.runtime.backup;
 
-import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hashing;
-import io.quorate.admin.v1.BackupHeader;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 
 /**
  * The bytes of a backup, version 1, big endian.
@@ -11,7 +10,7 @@ import io.quorate.admin.v1.BackupHeader;
  *   8 bytes  "QUORATEB"
  *   int      version
  *   int      length of the header
- *            header: a quorate.admin.v1.BackupHeader
+ *            header: a {@link BackupInfo}
  *            state, of the size given in the header
  *  32 bytes  SHA-256 of all preceding bytes
  * </pre>
@@ -22,13 +21,20 @@ final class BackupFormat {
     static final int VERSION = 1;
     static final int PROLOGUE_BYTES = 16;
     static final int HEADER_BYTES_MAX = 1 << 16;
-    static final HashFunction HASH = Hashing.sha256();
     static final int HASH_BYTES = 32;
 
     private BackupFormat() {}
 
     /** The size of the entire backup file, in bytes. */
-    static long size(int headerBytes, BackupHeader header) {
-        return PROLOGUE_BYTES + headerBytes + header.getSize() + HASH_BYTES;
+    static long size(int headerBytes, BackupInfo info) {
+        return PROLOGUE_BYTES + headerBytes + info.size() + HASH_BYTES;
+    }
+
+    static MessageDigest newHash() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
     }
 }

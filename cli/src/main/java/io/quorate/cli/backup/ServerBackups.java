@@ -1,0 +1,76 @@
+package io.quorate.cli.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.cli.local.Folders;
+import io.quorate.kv.KvContents;
+import io.quorate.kv.KvSnapshotFormat;
+import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.BackupSource;
+import io.quorate.runtime.backup.BackupWriter;
+import io.quorate.runtime.backup.Salvage;
+import io.quorate.runtime.backup.StagedFile;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.node.SalvagedState;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The backups of the key-value server, whose state the command can read and build. */
+public final class ServerBackups {
+
+    private ServerBackups() {}
+
+    /**
+     * Refuses a backup that a server cannot restore. A valid checksum is not enough, since another
+     * version of Quorate may have written the state in another format.
+     */
+    public static BackupFile checked(BackupFile backup) throws IOException {
+        backup.requireKind(false);
+        try (InputStream in = backup.state(done -> {})) {
+            KvSnapshotFormat.read(backup.info().position(), in, new Ignoring());
+        } catch (IOException e) {
+            throw new IOException(backup.path() + " cannot be restored: " + e.getMessage(), e);
+        }
+        return backup;
+    }
+
+    /**
+     * Writes a backup from the files of stopped nodes. Meanwhile, its folder needs space for three
+     * copies of the state.
+     *
+     * @see SalvagedState#of
+     */
+    public static Salvage salvage(Path file, List<NodeConfig> configs, Consumer<String> warnings)
+            throws IOException {
+        try (StagedFile staged = StagedFile.ofCommand(file)) {
+            // A temporary directory keeps the data private, since only its owner may read it.
+            Path scratch = Files.createTempDirectory(staged.folder(), file.getFileName() + ".part");
+            try {
+                SalvagedState state = SalvagedState.of(configs, scratch, warnings);
+                BackupOrigin origin =
+                        BackupOrigin.ofServer(configs.get(0).cluster(), state.nodes().get(0));
+                try (BackupSource source =
+                        BackupSource.ofFile(
+                                origin, state.engine(), state.position(), state.file())) {
+                    return new Salvage(
+                            BackupWriter.save(source, staged), state.applied(), state.nodes());
+                }
+            } finally {
+                Folders.remove(scratch);
+            }
+        }
+    }
+
+    /** {@link KvSnapshotFormat#read} checks the order of families and keys itself. */
+    private record Ignoring() implements KvContents.Visitor {
+        @Override
+        public void columnFamily(String name) {}
+
+        @Override
+        public void entry(Bytes key, Bytes value) {}
+    }
+}

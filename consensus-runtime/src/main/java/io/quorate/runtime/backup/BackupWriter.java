@@ -1,0 +1,75 @@
+package io.quorate.runtime.backup;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.DigestOutputStream;
+import java.util.zip.CRC32C;
+
+/** Internal: writes a file in the {@link BackupFormat}. */
+public final class BackupWriter {
+
+    private final StagedFile file;
+    private final BackupInfo info;
+    private final DigestOutputStream hashed;
+    private final CRC32C crc = new CRC32C();
+    private long written;
+
+    /** Writes the header. */
+    public BackupWriter(StagedFile file, BackupInfo info) throws IOException {
+        this.file = file;
+        this.info = info;
+        this.hashed = new DigestOutputStream(file.out(), BackupFormat.newHash());
+        byte[] header = info.encode();
+        ByteBuffer prologue = ByteBuffer.allocate(BackupFormat.PROLOGUE_BYTES + header.length);
+        prologue.putLong(BackupFormat.MAGIC).putInt(BackupFormat.VERSION).putInt(header.length);
+        hashed.write(prologue.put(header).array());
+    }
+
+    /** Writes and publishes the backup of a state. Meanwhile, its folder holds a second copy. */
+    public static BackupInfo save(
+            BackupOrigin origin, String engine, BackupSource.Content state, StagedFile file)
+            throws IOException {
+        try (BackupSource source =
+                BackupSource.copy(origin, engine, state, SpareSpace.in(file.folder()))) {
+            return save(source, file);
+        }
+    }
+
+    /** Writes and publishes a whole backup. */
+    public static BackupInfo save(BackupSource source, StagedFile file) throws IOException {
+        BackupWriter writer = new BackupWriter(file, source.info());
+        byte[] chunk = source.bytes().readNBytes(BackupFile.CHUNK_BYTES);
+        while (chunk.length > 0) {
+            writer.write(chunk);
+            chunk = source.bytes().readNBytes(BackupFile.CHUNK_BYTES);
+        }
+        return writer.finish(source.crc32c());
+    }
+
+    /** Writes the next bytes of the state, and returns how many it has so far. */
+    public long write(byte[] chunk) throws IOException {
+        crc.update(chunk);
+        hashed.write(chunk);
+        written += chunk.length;
+        return written;
+    }
+
+    public BackupInfo info() {
+        return info;
+    }
+
+    /**
+     * Publishes the file.
+     *
+     * @param crc32c the checksum of the state at its source
+     * @throws IOException if the state is incomplete or damaged, or cannot be stored
+     */
+    public BackupInfo finish(int crc32c) throws IOException {
+        if (written != info.size() || (int) crc.getValue() != crc32c) {
+            throw new IOException("the state was damaged in transit");
+        }
+        file.out().write(hashed.getMessageDigest().digest());
+        file.publish();
+        return info;
+    }
+}

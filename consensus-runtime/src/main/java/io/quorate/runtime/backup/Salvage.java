@@ -1,0 +1,24 @@
+package io.quorate.runtime.backup;
+
+import io.quorate.api.NodeId;
+import java.util.List;
+
+/**
+ * A backup that was written from the files of stopped nodes.
+ *
+ * @param applied the position up to which its commands are known to be decided
+ * @param nodes the nodes whose files were read
+ */
+public record Salvage(BackupInfo info, long applied, List<NodeId> nodes) {
+
+    public Salvage {
+        nodes = List.copyOf(nodes);
+    }
+
+    /** What was saved, as a sentence for the operator. */
+    public String summary() {
+        String from = nodes.size() == 1 ? "node " + nodes.get(0) : "nodes " + nodes;
+        return "saved cluster %s as of position %s from %s; positions up to %s are known to be committed"
+                .formatted(info.cluster(), info.position(), from, applied);
+    }
+}

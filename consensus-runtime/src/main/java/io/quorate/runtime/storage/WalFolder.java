@@ -1,0 +1,48 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Settings;
+import io.quorate.api.StorageContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Internal: what a tool without a config can tell about a folder of the storage {@code wal}. */
+public final class WalFolder {
+
+    private WalFolder() {}
+
+    /** Whether the folder has any file of a storage. */
+    public static boolean hasStorage(Path folder) throws IOException {
+        return names(folder).stream()
+                .anyMatch(
+                        name ->
+                                WalFiles.isOurs(name)
+                                        && !name.endsWith(AtomicFile.TEMPORARY_SUFFIX));
+    }
+
+    private static List<String> names(Path folder) throws IOException {
+        return Files.isDirectory(folder) ? new ReadOnlyDisk(folder).list() : List.of();
+    }
+
+    /**
+     * The context that opens the storage in a folder.
+     *
+     * @throws io.quorate.api.ConsensusException if its manifest is damaged
+     */
+    public static StorageContext contextOf(Path folder) throws IOException {
+        Identity owner = Manifest.readAny(new ReadOnlyDisk(folder)).identity();
+        return new StorageContext(
+                owner.cluster(),
+                owner.node(),
+                owner.engine(),
+                folder,
+                Settings.defaults(new WalStorageProvider()));
+    }
+
+    /** Whether the folder has the storage of a node with many groups. */
+    public static boolean isShared(Path folder) throws IOException {
+        return names(folder).contains(Manifest.NAME)
+                && contextOf(folder).engine().equals(SharedStorage.OWNER);
+    }
+}
