@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>admin-protocol</artifactId>
     </dependency>
     <dependency>

@@ -5,6 +5,7 @@ module io.quorate.runtime {
     requires org.slf4j;
 
     exports io.quorate.runtime;
+    exports io.quorate.runtime.backup;
     exports io.quorate.runtime.core;
     exports io.quorate.runtime.digest;
     exports io.quorate.runtime.generation;
@@ -14,6 +15,7 @@ module io.quorate.runtime {
     exports io.quorate.runtime.node;
     exports io.quorate.runtime.peer;
     exports io.quorate.runtime.repair;
+    exports io.quorate.runtime.restore;
     exports io.quorate.runtime.session;
     exports io.quorate.runtime.storage;
 

@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -67,6 +68,22 @@ public interface GroupAdmin {
      * StateComparison.Verdict#DIVERGED diverged} stops. It needs no leader.
      */
     CompletionStage<StateComparison> digest();
+
+    /**
+     * Saves the group's state in a new file, and completes with its position. It has every command
+     * that was acknowledged before this call, with the idempotency keys and the timers. The file
+     * appears when it is complete. This replica takes a snapshot for it, and the group goes on.
+     *
+     * <p>{@code quorate cluster restore}, or {@code Backups} in {@code consensus-runtime}, begins a
+     * new group with it.
+     */
+    CompletionStage<Long> backup(Path file);
+
+    /**
+     * As {@link #backup}, but needs no leader: it saves what this replica has applied, which may
+     * lack acknowledged commands.
+     */
+    CompletionStage<Long> backupLocal(Path file);
 
     /**
      * Changes the engine of the running group. All members must be up, and have that engine on

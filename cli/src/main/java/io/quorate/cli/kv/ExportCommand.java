@@ -3,7 +3,6 @@ package io.quorate.cli.kv;
 import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.cli.backup.StagedFile;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
@@ -15,6 +14,7 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.client.KvScan;
 import io.quorate.kv.program.DeadlineQueries;
+import io.quorate.runtime.backup.StagedFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -89,7 +89,7 @@ final class ExportCommand extends KvCommand {
     }
 
     private void writeTo(Path file, OptionalLong at, ProgressLine progress) throws IOException {
-        try (StagedFile staged = new StagedFile(file)) {
+        try (StagedFile staged = StagedFile.ofCommand(file)) {
             PrintWriter out = new PrintWriter(staged.out(), false, StandardCharsets.UTF_8);
             kv.readInParts(client -> write(client, at, out, progress));
             staged.publish();

@@ -78,8 +78,7 @@ final class AdminPort implements AdminPortProvider.Port {
     }
 
     private void serve(GroupStatuses statuses) {
-        ApplicationService started =
-                parts.add(new ApplicationService(parts.add(statuses), plan.folder()));
+        ApplicationService started = parts.add(new ApplicationService(parts.add(statuses)));
         settings.pageAddress().ifPresent(address -> parts.add(pages(address, statuses, started)));
         service = Optional.of(started);
     }

@@ -15,9 +15,7 @@ import io.quorate.kv.v1.ClusterHealthRequest;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.runtime.backup.BackupTaker;
-import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,12 +43,10 @@ public final class ApplicationService implements AutoCloseable {
     private static final int LISTED_MAX = 20;
 
     private final GroupStatuses statuses;
-    private final Path folder;
     private final Transfers transfers = new Transfers();
     private final Transfers.Limit backups = BackupSender.newLimit();
 
-    public ApplicationService(GroupStatuses statuses, Path folder) {
-        this.folder = folder;
+    public ApplicationService(GroupStatuses statuses) {
         this.statuses = statuses;
     }
 
@@ -115,13 +111,7 @@ public final class ApplicationService implements AutoCloseable {
     /** Starts to send a backup of this node's replica. */
     public OutgoingStream<BackupPart> backup(
             Recipient to, BackupRequest request, ReplySink<BackupPart> sink) {
-        Group group = ownGroup(to);
-        if (!(group.engine() instanceof SwitchableEngine engine)) {
-            throw invalid("backups need an engine that can be changed, such as raft or paxos");
-        }
-        BackupTaker taker =
-                BackupTaker.ofApplication(
-                        group.context(), folder, engine, group.sessions().orElseThrow()::read);
+        BackupTaker taker = ownGroup(to).backups();
         return transfers.begin(backups, sink, new BackupSender(taker, request));
     }
 

@@ -44,6 +44,11 @@ public record Generation(
         return new Generation(0, engine, Map.of(), members, 0, 0, 0, 0, engine);
     }
 
+    /** Whether this is a {@link RestoredGeneration}. Any other begins after its predecessor. */
+    boolean isRestored() {
+        return number == 1 && start == 0;
+    }
+
     /**
      * Whether both values describe the same generation. Fields such as {@code lastCommand}, which
      * depend on the local node, are ignored.

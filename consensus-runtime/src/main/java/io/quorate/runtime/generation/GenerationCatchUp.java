@@ -139,9 +139,11 @@ final class GenerationCatchUp {
         Generation current = succession.chain().current();
         if (current.number() > request.generation()) {
             // Offer no snapshot while the old engine's log exists: catching up from that log is
-            // cheaper.
+            // cheaper. A restored generation is for the nodes that were restored.
             boolean offers =
-                    succession.chain().earlier().isEmpty() && ensureSnapshotHasCurrentMembers();
+                    succession.chain().earlier().isEmpty()
+                            && !current.isRestored()
+                            && ensureSnapshotHasCurrentMembers();
             SnapshotStore store = factory.stores().snapshots(current);
             if (offers && store.isDamaged()) {
                 succession.active().engine().snapshot();

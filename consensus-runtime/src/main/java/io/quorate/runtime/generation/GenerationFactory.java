@@ -4,14 +4,11 @@ import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.Beginning;
 import io.quorate.api.Bytes;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
-import io.quorate.api.ReplicaLog;
 import io.quorate.api.Settings;
-import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.support.Fields;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -129,38 +126,8 @@ record GenerationFactory(
         Beginning beginning =
                 provider(generation.engine())
                         .beginning(generation.start(), generation.members(), settings(generation));
-        createLog(generation, beginning.records());
-        SnapshotStore snapshots = stores.snapshots(generation);
-        if (snapshots.current().isEmpty()) {
-            // A snapshot with only a header is enough: the node already has the state.
-            try (SnapshotStore.Draft draft =
-                    snapshots.create(generation.start(), beginning.snapshotHeader())) {
-                draft.publish();
-            }
-        }
-    }
-
-    /** Appends the initial records that an earlier, interrupted attempt has not written. */
-    private void createLog(Generation generation, List<Bytes> records) {
-        List<Bytes> found = new ArrayList<>();
-        int storageGroup = stores.assigned(generation);
-        ReplicaLog log = stores.shared().openLog(storageGroup, GenerationStorage.IGNORED);
-        try (log) {
-            log.replay((lsn, record) -> found.add(record));
-            int written = found.size();
-            if (written > records.size() || !found.equals(records.subList(0, written))) {
-                throw new ConsensusError.Corrupt(
-                                "the log of " + generation, 0, "it was initialized differently")
-                        .asException();
-            }
-            if (written < records.size()) {
-                log.append(records.subList(written, records.size()));
-            }
-        }
-        if (log.durableLsn() < log.lastLsn()) {
-            throw new ConsensusError.StorageFailed(
-                            "the log of " + generation + " cannot be created")
-                    .asException();
-        }
+        // A snapshot with only a header is enough: the node already has the state.
+        new FirstStorage(stores.assigned(generation), generation.start(), beginning)
+                .writeTo(stores.shared(), out -> {});
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.support.StateWithCommands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -68,6 +69,16 @@ final class GenerationMachine implements StateMachine {
         this.generation = generation;
         this.listener = listener;
         this.lastCommand = contained;
+        this.closing = firstClosing();
+    }
+
+    /** A {@link RestoredGeneration} is closed from its first position on. */
+    private @Nullable Closing firstClosing() {
+        return generation.isRestored()
+                ? new Closing(
+                        generation.lastCommand() + 1,
+                        new Seal.Close(generation.engine(), generation.settings(), List.of()))
+                : null;
     }
 
     /**
@@ -77,7 +88,8 @@ final class GenerationMachine implements StateMachine {
             StateMachine state, Generation generation, Generation next, Listener listener) {
         GenerationMachine ended = new GenerationMachine(state, generation, listener, 0);
         ended.next = next;
-        ended.lastPosition = next.start();
+        // The log of a restored generation never reaches the start of the next one.
+        ended.lastPosition = generation.isRestored() ? generation.lastCommand() : next.start();
         return ended;
     }
 
@@ -209,6 +221,9 @@ final class GenerationMachine implements StateMachine {
         if (next != null) {
             return Seal.VOID;
         }
+        if (seal instanceof Seal.Resume resume) {
+            return applySeal(resume.open(), Math.max(position, resume.start()));
+        }
         if (seal instanceof Seal.Close order && closed == null) {
             Closing now = new Closing(position, order);
             closing = now;
@@ -277,16 +292,26 @@ final class GenerationMachine implements StateMachine {
                 "the placeholder snapshot at position %d of generation %d would replace the state",
                 position,
                 generation.number());
-        state.restore(position, in);
+        restore(state, generation, position, in);
         long restored = state.lastApplied();
         check(
                 restored == position,
                 "the state machine has restored a snapshot at position %d, but reports position %d",
                 position,
                 restored);
-        closing = null;
+        closing = firstClosing();
         lastPosition = position;
         lastCommand = position;
+    }
+
+    /** Gives a state the content of a generation's snapshot. */
+    static void restore(StateMachine state, Generation generation, long position, InputStream in)
+            throws IOException {
+        if (generation.isRestored()) {
+            StateWithCommands.load(in, state);
+        } else {
+            state.restore(position, in);
+        }
     }
 
     /** Does nothing: the node owns the real state machine, and closes it. */

@@ -5,6 +5,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,13 @@ sealed interface Seal {
      */
     record Reopen(long closedAt, String reason) implements Seal {}
 
+    /**
+     * Ends a {@link RestoredGeneration} like {@code open}, but skips positions.
+     *
+     * @param start the position after which the next generation begins
+     */
+    record Resume(Open open, long start) implements Seal {}
+
     /** A no-op that makes an idle group decide one more position. */
     record Blank() implements Seal {}
 
@@ -78,10 +86,11 @@ sealed interface Seal {
                                 Fields.nodes(out, close.asked);
                             } else if (this instanceof Open open) {
                                 out.writeByte(2);
-                                out.writeLong(open.closedAt);
-                                Fields.members(out, open.members);
-                                out.writeLong(open.versions);
-                                out.writeLong(open.epochs);
+                                write(out, open);
+                            } else if (this instanceof Resume resume) {
+                                out.writeByte(5);
+                                write(out, resume.open);
+                                out.writeLong(resume.start);
                             } else if (this instanceof Reopen reopen) {
                                 out.writeByte(3);
                                 out.writeLong(reopen.closedAt);
@@ -90,6 +99,17 @@ sealed interface Seal {
                                 out.writeByte(4);
                             }
                         }));
+    }
+
+    private static void write(DataOutputStream out, Open open) throws IOException {
+        out.writeLong(open.closedAt);
+        Fields.members(out, open.members);
+        out.writeLong(open.versions);
+        out.writeLong(open.epochs);
+    }
+
+    private static Open readOpen(DataInputStream in) throws IOException {
+        return new Open(in.readLong(), Fields.members(in), in.readLong(), in.readLong());
     }
 
     /**
@@ -106,9 +126,10 @@ sealed interface Seal {
         int kind = in.readByte();
         return switch (kind) {
             case 1 -> new Close(in.readUTF(), Fields.settings(in), Fields.nodes(in));
-            case 2 -> new Open(in.readLong(), Fields.members(in), in.readLong(), in.readLong());
+            case 2 -> readOpen(in);
             case 3 -> new Reopen(in.readLong(), in.readUTF());
             case 4 -> new Blank();
+            case 5 -> new Resume(readOpen(in), in.readLong());
             default -> throw new IllegalArgumentException("a seal of kind " + kind);
         };
     }

@@ -3,6 +3,7 @@ package io.quorate.runtime.generation;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.ProposalResult;
+import io.quorate.api.SavedCounter;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -78,9 +79,19 @@ final class SealProposer {
     /**
      * Chooses the command that follows {@link Seal.Close}: {@link Seal.Open} with the final
      * members, or {@link Seal.Reopen} if a node has joined since the members were asked whether
-     * they can change their engine.
+     * they can change their engine. A restored generation ends with {@link Seal.Resume}.
      */
-    private static Seal ending(Closing closing, EngineStatus status) {
+    private Seal ending(Closing closing, EngineStatus status) {
+        Seal.Open open =
+                new Seal.Open(
+                        closing.position(),
+                        status.membership().members(),
+                        status.membership().version() + 1,
+                        status.epoch());
+        if (running.generation().isRestored()) {
+            SavedCounter positions = new SavedCounter(status.decided(), 0);
+            return new Seal.Resume(open, positions.resumeAt(System.currentTimeMillis()));
+        }
         for (Member member : status.membership().members()) {
             if (!closing.order().asked().contains(member.id())) {
                 return new Seal.Reopen(
@@ -88,11 +99,7 @@ final class SealProposer {
                         "node " + member.id() + " has become a member meanwhile");
             }
         }
-        return new Seal.Open(
-                closing.position(),
-                status.membership().members(),
-                status.membership().version() + 1,
-                status.epoch());
+        return open;
     }
 
     /** Like {@link #proposeBlank}, unless a {@link Seal} command is already being proposed. */

@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,7 +125,7 @@ public final class Survivors {
                                 + node
                                 + " holds another history than nodes "
                                 + others
-                                + "; name the nodes with the right data by --node")
+                                + "; name the nodes with the right data by --node or --data")
                 .asException();
     }
 
@@ -156,18 +158,22 @@ public final class Survivors {
      * @param state empty, or the state of one of the nodes
      */
     public void restoreNewestSnapshot(StateMachine state) throws IOException {
+        record Found(Generation generation, SnapshotStore store, SnapshotInfo snapshot) {}
+        List<Found> found = new ArrayList<>();
         for (Generation generation : generations.descendingMap().values()) {
             for (StoredGroup stored : storagesOf(generation)) {
                 GenerationStorage stores = new GenerationStorage(stored.storage(), group);
-                SnapshotStore snapshots = stores.snapshots(generation);
-                Optional<SnapshotInfo> snapshot =
-                        stores.snapshotOf(generation)
-                                .filter(info -> info.position() > state.lastApplied());
-                if (snapshot.isPresent() && !snapshots.isDamaged()) {
-                    try (InputStream in = snapshots.open(snapshot.get())) {
-                        state.restore(snapshot.get().position(), in);
-                    }
-                }
+                SnapshotStore store = stores.snapshots(generation);
+                stores.snapshotOf(generation)
+                        .filter(info -> info.position() > state.lastApplied() && !store.isDamaged())
+                        .ifPresent(info -> found.add(new Found(generation, store, info)));
+            }
+        }
+        if (!found.isEmpty()) {
+            Found newest =
+                    Collections.max(found, Comparator.comparing(each -> each.snapshot.position()));
+            try (InputStream in = newest.store.open(newest.snapshot)) {
+                GenerationMachine.restore(state, newest.generation, newest.snapshot.position(), in);
             }
         }
     }

@@ -13,6 +13,7 @@ import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.peer.PeerCalls;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -245,6 +246,16 @@ final class Administration implements GroupAdmin {
                         () ->
                                 CompletableFuture.failedStage(
                                         invalid("this group compares its states by itself")));
+    }
+
+    @Override
+    public CompletionStage<Long> backup(Path file) {
+        return CompletableFuture.allOf().thenCompose(now -> group.backups().save(file, false));
+    }
+
+    @Override
+    public CompletionStage<Long> backupLocal(Path file) {
+        return CompletableFuture.allOf().thenCompose(now -> group.backups().save(file, true));
     }
 
     @Override

@@ -9,11 +9,13 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.backup.BackupTaker;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.session.ReplicaSessions;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,11 +41,13 @@ public final class Group implements AutoCloseable {
     private final LeaderOperations leader;
     private final ForwardedOperations operations;
     private final Administration admin;
+    private final Optional<Path> backupFolder;
     private final List<Supplier<List<Concern>>> concerns = new CopyOnWriteArrayList<>();
 
     Group(GroupBuilder plan, OpenParts parts) {
         this.parts = parts;
         this.context = plan.context;
+        this.backupFolder = plan.backupFolder;
         this.lanes = parts.add(plan.newLanes("group-" + context.group()));
         this.calls =
                 parts.add(
@@ -159,6 +163,23 @@ public final class Group implements AutoCloseable {
 
     public GroupAdmin admin() {
         return admin;
+    }
+
+    /**
+     * @throws io.quorate.api.ConsensusException unless the group has {@linkplain
+     *     GroupBuilder#backups backups}
+     */
+    public BackupTaker backups() {
+        if (engine instanceof SwitchableEngine switchable
+                && sessions.isPresent()
+                && backupFolder.isPresent()) {
+            return BackupTaker.ofApplication(
+                    context, backupFolder.get(), switchable, sessions.get()::read);
+        }
+        throw new ConsensusError.Invalid(
+                        "backups need an engine that can be changed, and no"
+                                + " engine factory of your own")
+                .asException();
     }
 
     /** Adds a source of {@link #concerns}. It must not block. */

@@ -9,6 +9,7 @@ import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ public final class GroupBuilder {
     BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine;
     Optional<Engines> engines = Optional.empty();
     Optional<SubmitLimits> submitLimits = Optional.empty();
+    Optional<Path> backupFolder = Optional.empty();
     LongSupplier wallMillis = System::currentTimeMillis;
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
     private Function<String, Lanes> lanes = Lanes::withThreads;
@@ -60,6 +62,16 @@ public final class GroupBuilder {
     /** Adds the sessions of {@code submit}. A state machine that has its own does without. */
     public GroupBuilder sessions(SubmitLimits limits) {
         submitLimits = Optional.of(limits);
+        return this;
+    }
+
+    /**
+     * Adds an application's backups, if the group has sessions and can change its engine.
+     *
+     * @param folder takes their temporary files
+     */
+    public GroupBuilder backups(Path folder) {
+        backupFolder = Optional.of(folder);
         return this;
     }
 

@@ -104,6 +104,9 @@ final class Bootstrap {
                 survey.hellos().stream()
                         .filter(each -> each.standing() instanceof Belongs)
                         .toList();
+        if (store.isRestored()) {
+            return beginRestored(founded, survey, now);
+        }
         if (founded.isEmpty()) {
             return found(survey, now);
         }
@@ -126,6 +129,27 @@ final class Bootstrap {
                                 !answered.contains(link.peer())
                                         && !survey.older().containsKey(link.peer()))
                 .anyMatch(link -> waitedNanos < patienceNanos(link));
+    }
+
+    /** A restored node neither joins a history with other data, nor founds one beside it. */
+    private Optional<Problem> beginRestored(List<Hello> founded, Survey survey, long now) {
+        if (founded.isEmpty() && survey.older().isEmpty()) {
+            return found(survey, now);
+        }
+        enoughSince = OptionalLong.empty();
+        List<Hello> own =
+                founded.stream()
+                        .filter(each -> historyOf(each).beginning() == store.beginning())
+                        .toList();
+        if (!own.isEmpty()) {
+            return join(own);
+        }
+        return waiting(
+                Kind.FOUNDERS_DIFFER,
+                "was restored from a backup, but the nodes %s still run with other data; stop"
+                        + " them, and restore them too",
+                Stream.concat(founded.stream().map(Hello::from), survey.older().keySet().stream())
+                        .toList());
     }
 
     // ---- joining ----

@@ -6,6 +6,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
+import io.quorate.api.SnapshotInfo;
 import io.quorate.api.Storage;
 import io.quorate.runtime.history.History.NodeStorage;
 import io.quorate.runtime.history.History.Origin;
@@ -33,6 +34,7 @@ public final class HistoryStore {
     private final UUID boot;
     private final boolean hasManyGroups;
     private final boolean hasChangedEngine;
+    private final boolean isRestored;
     private final Consumer<Bytes> write;
 
     /** The storages of peers that the boot handshake has recorded. */
@@ -52,13 +54,15 @@ public final class HistoryStore {
             IntFunction<Optional<Bytes>> notes,
             Set<Integer> keys,
             LongSupplier beginning,
+            boolean isRestored,
             Consumer<Bytes> write) {
         this.self = self;
         this.boot = BootTokens.of(opening);
         this.hasManyGroups = keys.equals(NODE_RECORD);
-        this.hasChangedEngine = keys.size() > 1;
+        this.isRestored = isRestored;
         this.write = write;
         this.record = HistoryRecord.read(notes);
+        this.hasChangedEngine = keys.size() > 1 && !isRestored;
         List<Incarnations.Known> known =
                 keys.stream().map(key -> Incarnations.known(notes.apply(key))).toList();
         known.forEach(
@@ -81,22 +85,42 @@ public final class HistoryStore {
      */
     public static HistoryStore ofGroup(
             NodeId node, Storage storage, Collection<Integer> logs, boolean mayBeRestored) {
-        return of(node, storage, withFirst(logs), () -> mayBeRestored ? beginningIn(storage) : 0);
+        return of(
+                node,
+                storage,
+                withFirst(logs),
+                () -> mayBeRestored ? beginningIn(storage) : 0,
+                false);
+    }
+
+    /**
+     * As {@link #ofGroup}, for an application's storage that was restored and has not resumed.
+     *
+     * @param beginning identifies the restored state; not 0
+     */
+    public static HistoryStore ofRestored(
+            NodeId node, Storage storage, Collection<Integer> logs, long beginning) {
+        return of(node, storage, withFirst(logs), () -> beginning, true);
     }
 
     /** The history in the open storage of a node with many groups. */
     public static HistoryStore ofNode(NodeId node, Storage storage) {
-        return of(node, storage, NODE_RECORD, () -> 0);
+        return of(node, storage, NODE_RECORD, () -> 0, false);
     }
 
     private static HistoryStore of(
-            NodeId node, Storage storage, Set<Integer> keys, LongSupplier beginning) {
+            NodeId node,
+            Storage storage,
+            Set<Integer> keys,
+            LongSupplier beginning,
+            boolean isRestored) {
         return new HistoryStore(
                 new NodeStorage(node, storage.incarnation()),
                 storage.opening(),
                 storage::note,
                 keys,
                 beginning,
+                isRestored,
                 note -> storage.putNote(HistoryRecord.KEY, note));
     }
 
@@ -123,6 +147,7 @@ public final class HistoryStore {
                 storage::note,
                 keys,
                 () -> 0,
+                false,
                 note -> {});
     }
 
@@ -151,10 +176,12 @@ public final class HistoryStore {
     }
 
     private static long beginningIn(Storage storage) {
-        return storage.snapshots(0)
-                .current()
-                .map(snapshot -> (snapshot.position() * 31 + snapshot.crc32c()) | Long.MIN_VALUE)
-                .orElse(0L);
+        return storage.snapshots(0).current().map(HistoryStore::beginningOf).orElse(0L);
+    }
+
+    /** Identifies the state in a snapshot that founders begin with; never 0. */
+    public static long beginningOf(SnapshotInfo snapshot) {
+        return (snapshot.position() * 31 + snapshot.crc32c()) | Long.MIN_VALUE;
     }
 
     /** Whether the storage neither belongs to a history, nor has been given a state. */
@@ -197,6 +224,14 @@ public final class HistoryStore {
     /** Whether the group has left its first engine, whose settings then no longer count. */
     boolean hasChangedEngine() {
         return hasChangedEngine;
+    }
+
+    /**
+     * Whether the storage is an application's that was restored. It keeps its cluster's name, so it
+     * may meet the nodes of the saved group.
+     */
+    boolean isRestored() {
+        return isRestored;
     }
 
     /** Whether the storage replaces a lost one, so that it may join a history but found none. */

@@ -144,7 +144,6 @@ public final class GroupNode implements ReplicaRuntime.Node {
                     Founding founding = new Founding(engine, ofGroup, members);
                     settings.of(founding);
                     UnfinishedCalls.requireNone(node.storage().storage(), group);
-                    long founders = Lineage.hashOf(members, engine);
                     StoredReplica stored = node.catalog().contents().get(group);
                     if (stored == null) {
                         requireKnownAddresses(members);
@@ -164,11 +163,16 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         node.catalog()
                                 .add(
                                         group,
-                                        node.catalog().nextLineage(group, founders),
+                                        node.catalog()
+                                                .nextLineage(
+                                                        group,
+                                                        GroupRestore.foundersOf(
+                                                                group, founding, node)),
                                         decidesAlone,
                                         0,
                                         founding);
-                    } else if (stored.lineage().founders() == founders) {
+                    } else if (GroupRestore.hashOf(stored.founding())
+                            == GroupRestore.hashOf(founding)) {
                         node.catalog()
                                 .update(
                                         group,
@@ -212,6 +216,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     }
 
     private HostedGroup start(int number, StateMachine state) {
+        GroupRestore.adopt(number, state, settings, node);
         HostedGroup group =
                 new HostedGroup(node.catalog().get(number), state, settings, node, this::onClosed);
         group.start();

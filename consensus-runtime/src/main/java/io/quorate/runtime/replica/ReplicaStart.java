@@ -13,6 +13,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
@@ -27,6 +28,7 @@ import io.quorate.runtime.rejoin.Rejoin;
 import io.quorate.runtime.repair.RepairedStart;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +66,7 @@ final class ReplicaStart {
      * ConsensusError.Amnesia}.
      */
     ReplicaRuntime.Group start() {
+        ReplicaRestore.adopt(plan, factory instanceof SwitchableEngineFactory);
         if (factory instanceof SwitchableEngineFactory switchable
                 && plan.storage().survivesProcess()) {
             try {
@@ -102,8 +105,7 @@ final class ReplicaStart {
     private SingleGroup open(OpenParts parts, boolean mayRejoin) {
         StorageProvider storages = repair.map(LogRepair::storage).orElse(plan.storage());
         Storage storage = parts.add(factory.openStorage(storages, context));
-        Set<Integer> logs = StoredEngines.read(context.engine(), storage::note, 0).byLog().keySet();
-        HistoryStore store = HistoryStore.ofGroup(context.node(), storage, logs, false);
+        HistoryStore store = historyIn(storage);
         if (mayRejoin && store.interruptedJoin().isPresent()) {
             throw new DataLost(store.interruptedJoin().get());
         }
@@ -112,6 +114,7 @@ final class ReplicaStart {
                 parts.add(
                         builder(plan.context(storage, gate, gate.initialMembers()))
                                 .sessions(plan.submitLimits())
+                                .backups(context.directory())
                                 .addresses(plan.transport()::addressProblem)
                                 .build());
         plan.listeners().forEach(group.engine()::addListener);
@@ -171,6 +174,14 @@ final class ReplicaStart {
                                     lanes))
                     .start();
         }
+    }
+
+    private HistoryStore historyIn(Storage storage) {
+        Set<Integer> logs = StoredEngines.read(context.engine(), storage::note, 0).byLog().keySet();
+        OptionalLong restored = RestoredGeneration.beginningIn(storage);
+        return restored.isPresent()
+                ? HistoryStore.ofRestored(context.node(), storage, logs, restored.getAsLong())
+                : HistoryStore.ofGroup(context.node(), storage, logs, false);
     }
 
     private HistoryGate gate(HistoryStore store) {

@@ -40,6 +40,8 @@ class StoredFormatsTest {
         assertThat(seal(CLOSE)).isEqualTo(new Seal.Close("paxos", SETTINGS, List.of(NODE)));
         assertThat(seal(OPEN)).isEqualTo(new Seal.Open(8, MEMBERS, 3, 5));
         assertThat(seal("0300000000000000080003776879")).isEqualTo(new Seal.Reopen(8, "why"));
+        assertThat(seal("05" + OPEN.substring(2) + "0000000000000063"))
+                .isEqualTo(new Seal.Resume(new Seal.Open(8, MEMBERS, 3, 5), 99));
         assertThat(seal("04")).isEqualTo(new Seal.Blank());
     }
 

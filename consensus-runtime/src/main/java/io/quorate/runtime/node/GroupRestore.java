@@ -1,0 +1,55 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Membership;
+import io.quorate.api.StateMachine;
+import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.StagedBackup;
+import io.quorate.runtime.generation.RestoredGeneration;
+
+/** Begins a new group of a node with the backup that waits for it in the node's folder. */
+final class GroupRestore {
+
+    private GroupRestore() {}
+
+    /**
+     * The {@link Lineage#founders} of a new group. They include its backup, so that only replicas
+     * with the same one meet.
+     */
+    static long foundersOf(int group, Founding founding, SharedParts node) {
+        StagedBackup staged = new StagedBackup(node.plan().folder(), group);
+        return staged.exists() ? foundersOf(founding, staged.open()) : hashOf(founding);
+    }
+
+    private static long foundersOf(Founding founding, BackupFile backup) {
+        return hashOf(founding) ^ backup.hash().getLong(0);
+    }
+
+    /** The hash of a founding's members and engine. */
+    static long hashOf(Founding founding) {
+        return Lineage.hashOf(founding.members(), founding.engine());
+    }
+
+    /** Does nothing unless there is a {@link StagedBackup}. Call it before the group is opened. */
+    static void adopt(int group, StateMachine state, GroupSettings settings, SharedParts node) {
+        StagedBackup staged = new StagedBackup(node.plan().folder(), group);
+        if (!staged.exists()) {
+            return;
+        }
+        StoredReplica stored = node.catalog().get(group);
+        Founding founding = stored.founding();
+        BackupFile backup = staged.open();
+        if (stored.joinedAt() > 0 || stored.lineage().founders() != foundersOf(founding, backup)) {
+            throw staged.hasData();
+        }
+        staged.requireEmpty(state);
+        try (GroupStorage storage = new GroupStorage(group, node.storage(), node.catalog())) {
+            staged.adopt(
+                    backup,
+                    storage,
+                    new RestoredGeneration(
+                            settings.engines().needed(founding.engine()),
+                            settings.of(founding),
+                            Membership.initial(founding.members())));
+        }
+    }
+}

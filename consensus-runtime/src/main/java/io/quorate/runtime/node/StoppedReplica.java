@@ -1,0 +1,103 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.LogListener;
+import io.quorate.api.ReplicaLog;
+import io.quorate.api.SnapshotStore;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.storage.SharedStorage;
+import io.quorate.runtime.storage.WalStorageProvider;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Internal: one group in the storage of a stopped node, for reading. No file changes. */
+public final class StoppedReplica implements Storage {
+
+    private static final LogListener NO_WRITES =
+            new LogListener() {
+                @Override
+                public void durable(long lsn) {}
+
+                @Override
+                public void failed(ConsensusError error) {}
+            };
+
+    private final Storage storage;
+    private final StoredReplica replica;
+
+    private StoppedReplica(Storage storage, StoredReplica replica) {
+        this.storage = storage;
+        this.replica = replica;
+    }
+
+    /** Opens the node's storage; empty if the node does not store the group. */
+    public static Optional<StoppedReplica> open(StorageContext node, int group) {
+        Storage storage = new WalStorageProvider().openForTrial(node);
+        CatalogContents catalog = new CatalogContents();
+        try (ReplicaLog log = storage.openLog(SharedStorage.CATALOG, NO_WRITES)) {
+            log.replay((lsn, record) -> catalog.apply(record));
+        } catch (RuntimeException e) {
+            storage.close();
+            throw e;
+        }
+        StoredReplica replica = catalog.get(group);
+        if (replica == null) {
+            storage.close();
+            return Optional.empty();
+        }
+        return Optional.of(new StoppedReplica(storage, replica));
+    }
+
+    public StoredGroup stored() {
+        return new StoredGroup(this, replica.founding().engine(), replica.enginesByLog());
+    }
+
+    /** Whether the two only share a group's number, so that their logs must not be mixed. */
+    public boolean isApartFrom(StoppedReplica other) {
+        return !replica.lineage().equals(other.replica.lineage())
+                || HistoryStore.areApart(storage, other.storage);
+    }
+
+    private int stored(int log) {
+        return replica.logs().getOrDefault(log, SharedStorage.UNUSED);
+    }
+
+    @Override
+    public UUID incarnation() {
+        return storage.incarnation();
+    }
+
+    @Override
+    public UUID opening() {
+        return storage.opening();
+    }
+
+    @Override
+    public ReplicaLog openLog(int log, LogListener listener) {
+        return storage.openLog(stored(log), listener);
+    }
+
+    @Override
+    public SnapshotStore snapshots(int log) {
+        return storage.snapshots(stored(log));
+    }
+
+    @Override
+    public Optional<Bytes> note(int key) {
+        return Optional.ofNullable(replica.notes().get(key));
+    }
+
+    @Override
+    public void putNote(int key, Bytes note) {
+        throw new IllegalStateException("no engine runs on the storage of a stopped node");
+    }
+
+    @Override
+    public void close() {
+        storage.close();
+    }
+}
