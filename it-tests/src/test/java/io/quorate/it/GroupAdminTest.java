@@ -5,16 +5,24 @@ import static io.quorate.it.NodeCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
+import io.quorate.api.Settings;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.api.StorageProvider;
 import io.quorate.cli.local.Folders;
+import io.quorate.runtime.history.HistoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -123,6 +131,42 @@ class GroupAdminTest {
             group.start(3);
             join(replaced);
             assertThat(group.commandsAt(3)).containsExactly("a");
+        }
+    }
+
+    @Test
+    void aLearnerThatHasLostItsDataInAnotherHistoryGetsNoState() throws Exception {
+        try (ReplicaGroup group = group("raft", "inmemory")) {
+            group.start(1, 2, 3);
+            join(group.at(3).submit("secret"));
+            group.stop(3);
+            join(group.replica(1).admin().demote(THREE));
+            Folders.remove(group.folder(3));
+            reserveThirdFor(UUID.randomUUID().toString(), group);
+
+            group.start(3);
+            await(() -> group.replica(3).failure().isPresent());
+            assertThat(group.journal(3).commands).isEmpty();
+
+            group.stop(3);
+            reserveThirdFor(group.replica(1).history().id().orElseThrow(), group);
+            group.start(3);
+            assertThat(group.commandsAt(3)).containsExactly("secret");
+        }
+    }
+
+    /** Leaves the folder as a crash does while it receives a state of this history. */
+    private static void reserveThirdFor(String history, ReplicaGroup group) {
+        StorageProvider wal = Providers.storages().named("wal");
+        try (Storage storage =
+                wal.open(
+                        new StorageContext(
+                                new ClusterId("quorate"),
+                                THREE,
+                                "raft",
+                                group.folder(3),
+                                Settings.of(wal, Map.of())))) {
+            HistoryStore.reserveFor(history, storage);
         }
     }
 

@@ -1,0 +1,188 @@
+package io.quorate.runtime.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Channel;
+import io.quorate.api.ClusterId;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Envelope;
+import io.quorate.api.EnvelopeListener;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.Transport;
+import io.quorate.runtime.host.ManualLanes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+class PeerCallsTest {
+
+    private static final NodeId ONE = NodeId.of(1);
+    private static final NodeId TWO = NodeId.of(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+    private final ManualLanes lanes = new ManualLanes();
+    private final Map<NodeId, EnvelopeListener> listeners = new TreeMap<>();
+    private final List<Bytes> handled = new ArrayList<>();
+    private Predicate<Envelope> isLost = envelope -> false;
+
+    private final PeerCalls one = start(ONE);
+    private final PeerCalls two = start(TWO);
+
+    private PeerCalls start(NodeId self) {
+        PeerCalls calls =
+                new PeerCalls(
+                        new PeerCalls.Route(
+                                new ClusterId("test"),
+                                self,
+                                new Network(self),
+                                ReservedGroups.CALLS),
+                        lanes,
+                        0);
+        calls.serve(
+                "echo",
+                (from, request) -> {
+                    handled.add(request);
+                    return CompletableFuture.completedStage(request);
+                });
+        calls.start();
+        return calls;
+    }
+
+    private CompletableFuture<Bytes> call(String topic) {
+        CompletableFuture<Bytes> answer = one.call(TWO, topic, Bytes.utf8("a"), TIMEOUT);
+        lanes.runAll();
+        return answer;
+    }
+
+    private static ConsensusError errorOf(CompletableFuture<Bytes> answer) {
+        assertThat(answer).isCompletedExceptionally();
+        return answer.handle((bytes, failure) -> PeerCalls.errorOf(failure)).join();
+    }
+
+    @Test
+    void aRequestWhoseAnswersAreLostIsSentAgainAndHandledOnce() {
+        isLost = envelope -> envelope.from().equals(TWO);
+        CompletableFuture<Bytes> answer = call("echo");
+        lanes.pass(2 * SECOND);
+        assertThat(answer).isNotDone();
+
+        isLost = envelope -> false;
+        lanes.pass(SECOND);
+
+        assertThat(answer).isCompletedWithValue(Bytes.utf8("a"));
+        assertThat(handled).hasSize(1);
+    }
+
+    @Test
+    void aSlowHandlerRunsOnceWhileManyOtherRequestsPass() {
+        List<CompletableFuture<Bytes>> running = new ArrayList<>();
+        two.serve(
+                "slow",
+                (from, request) -> {
+                    running.add(new CompletableFuture<>());
+                    return running.get(0);
+                });
+        CompletableFuture<Bytes> answer = call("slow");
+        for (int i = 0; i < 200; i++) {
+            call("echo");
+        }
+        lanes.pass(SECOND);
+        running.get(0).complete(Bytes.EMPTY);
+        lanes.runAll();
+
+        assertThat(running).hasSize(1);
+        assertThat(answer).isCompletedWithValue(Bytes.EMPTY);
+    }
+
+    @Test
+    void theErrorsThatACallerActsOnKeepTheirType() {
+        for (ConsensusError error :
+                List.of(
+                        new ConsensusError.NotLeader(Optional.of(Member.voter(ONE, "a:1"))),
+                        new ConsensusError.StaleMembership(1, 2),
+                        new ConsensusError.Timeout(TIMEOUT),
+                        new ConsensusError.LeadershipLost("why"),
+                        new ConsensusError.Overloaded("changes", 1),
+                        new ConsensusError.Invalid("what"))) {
+            two.serve(
+                    "fail", (from, request) -> CompletableFuture.failedStage(error.asException()));
+            assertThat(errorOf(call("fail"))).isEqualTo(error);
+        }
+        assertThat(errorOf(call("other")).message()).isEqualTo("node 2 does not serve 'other'");
+    }
+
+    @Test
+    void aCallEndsWithItsTimeoutOrWithClose() {
+        two.close();
+        CompletableFuture<Bytes> unanswered = call("echo");
+        lanes.pass(TIMEOUT.toNanos());
+        assertThat(errorOf(unanswered)).isEqualTo(new ConsensusError.Timeout(TIMEOUT));
+
+        CompletableFuture<Bytes> open = call("echo");
+        one.close();
+        assertThat(errorOf(open)).isEqualTo(new ConsensusError.Closed());
+        assertThat(errorOf(call("echo"))).isEqualTo(new ConsensusError.Closed());
+    }
+
+    private final class Network implements Transport {
+        private final NodeId self;
+
+        Network(NodeId self) {
+            this.self = self;
+        }
+
+        @Override
+        public void listen(int group, EnvelopeListener listener) {
+            listeners.put(self, listener);
+        }
+
+        @Override
+        public void unlisten(int group) {
+            listeners.remove(self);
+        }
+
+        @Override
+        public boolean send(Channel channel, Envelope envelope) {
+            if (listeners.containsKey(envelope.to()) && !isLost.test(envelope)) {
+                listeners.get(envelope.to()).onEnvelope(channel, envelope);
+            }
+            return true;
+        }
+
+        @Override
+        public void start() {}
+
+        @Override
+        public String address() {
+            return "node-" + self;
+        }
+
+        @Override
+        public int payloadBytesMax() {
+            return 1 << 20;
+        }
+
+        @Override
+        public void updatePeers(List<Member> members) {}
+
+        @Override
+        public List<PeerLink> links() {
+            return List.of();
+        }
+
+        @Override
+        public void close() {}
+    }
+}
