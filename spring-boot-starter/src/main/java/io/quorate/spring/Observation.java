@@ -1,7 +1,10 @@
 package io.quorate.spring;
 
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
 import io.quorate.micrometer.ReplicaMetrics;
+import io.quorate.micrometer.ReplicaNodeMetrics;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -23,9 +26,16 @@ final class Observation {
     @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
     static class Metrics {
         @Bean
-        @ConditionalOnMissingBean
+        @ConditionalOnMissingBean({ReplicaMetrics.class, GroupStateMachines.class})
         ReplicaMetrics quorateMetrics(Replica replica) {
             return new ReplicaMetrics(replica);
+        }
+
+        @Bean
+        @ConditionalOnBean(GroupStateMachines.class)
+        @ConditionalOnMissingBean
+        ReplicaNodeMetrics quorateNodeMetrics(ReplicaNode node) {
+            return new ReplicaNodeMetrics(node);
         }
     }
 
@@ -33,8 +43,20 @@ final class Observation {
     @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
     static class Endpoint {
         @Bean
+        @ConditionalOnMissingBean(GroupStateMachines.class)
         ReplicaEndpoint quorateEndpoint(Replica replica) {
-            return new ReplicaEndpoint(replica.engine());
+            return new ReplicaEndpoint(replica);
+        }
+
+        @Bean
+        @ConditionalOnBean(GroupStateMachines.class)
+        ReplicaNodeEndpoint quorateNodeEndpoint(ReplicaNode node) {
+            return new ReplicaNodeEndpoint(node);
+        }
+
+        @Bean
+        BackupEndpoint quorateBackupEndpoint(Replicas replicas) {
+            return new BackupEndpoint(replicas::group);
         }
     }
 
@@ -45,9 +67,9 @@ final class Observation {
         @Bean
         @ConditionalOnMissingBean(name = "quorateHealthIndicator")
         org.springframework.boot.actuate.health.HealthIndicator quorateHealthIndicator(
-                Replica replica) {
+                Replicas replicas) {
             return () -> {
-                ReplicaHealth health = ReplicaHealth.of(replica);
+                ReplicaHealth health = replicas.health();
                 return org.springframework.boot.actuate.health.Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -62,9 +84,9 @@ final class Observation {
         @Bean
         @ConditionalOnMissingBean(name = "quorateHealthIndicator")
         org.springframework.boot.health.contributor.HealthIndicator quorateHealthIndicator(
-                Replica replica) {
+                Replicas replicas) {
             return () -> {
-                ReplicaHealth health = ReplicaHealth.of(replica);
+                ReplicaHealth health = replicas.health();
                 return org.springframework.boot.health.contributor.Health.status(health.status())
                         .withDetails(health.details())
                         .build();

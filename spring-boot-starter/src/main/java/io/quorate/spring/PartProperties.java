@@ -37,9 +37,10 @@ record PartProperties<P extends Provider>(
     }
 
     /**
-     * Refuses settings of other providers than the selected one, since they would have no effect.
+     * As {@link #select}, but refuses settings of other providers, since they would have no effect.
      */
-    void checkOnly(P selected) {
+    P selectOnly(@Nullable String chosen, String usual) {
+        P selected = select(chosen, usual);
         for (String name : written.keySet()) {
             if (!name.equals(selected.name())) {
                 throw PropertyChecks.invalid(
@@ -53,19 +54,21 @@ record PartProperties<P extends Provider>(
                                 + ", or remove these settings");
             }
         }
+        return selected;
     }
 
     /** The checked settings of a provider, under the provider's own keys. */
     Map<String, String> settings(String name) {
-        return PropertyChecks.parsed(kind + "s." + name, () -> settings(providers.named(name)));
+        return PropertyChecks.parsed(
+                kind + "s." + name,
+                () -> settings(providers.named(name), written.getOrDefault(name, Map.of())));
     }
 
-    private Map<String, String> settings(P provider) {
+    static Map<String, String> settings(Provider provider, Map<String, String> written) {
         Map<String, String> settings = new LinkedHashMap<>();
         // If a key occurs in several spellings, keep the first value: Spring lists the property
         // source with the highest precedence first.
-        written.getOrDefault(provider.name(), Map.of())
-                .forEach((key, value) -> settings.putIfAbsent(ownKey(provider, key), value));
+        written.forEach((key, value) -> settings.putIfAbsent(ownKey(provider, key), value));
         SettingProblem.refuse(provider.problems(Settings.of(provider, settings)));
         return settings;
     }

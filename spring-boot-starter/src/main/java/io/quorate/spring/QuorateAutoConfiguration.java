@@ -5,9 +5,12 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Election;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedReplica;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.api.support.OpenParts;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.LazyInitializationExcludeFilter;
@@ -28,7 +31,8 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Starts a {@link Replica} of the application's {@link StateMachine} bean.
+ * Starts a {@link Replica} of the application's {@link StateMachine} bean, or a {@link ReplicaNode}
+ * if it has {@link GroupStateMachines}.
  *
  * <p>The order of the shutdown follows from the beans' dependencies. Spring first stops the web
  * server, which finishes its requests. It then closes the beans that use the replica, the replica,
@@ -48,7 +52,7 @@ public class QuorateAutoConfiguration {
     // Start the replica eagerly: its peers need it, even if no request has used it yet.
     @Lazy(false)
     @Bean(destroyMethod = "close")
-    @ConditionalOnMissingBean
+    @ConditionalOnMissingBean({Replica.class, GroupStateMachines.class})
     Replica quorateReplica(
             QuorateProperties properties,
             Optional<StateMachine> stateMachine,
@@ -61,6 +65,36 @@ public class QuorateAutoConfiguration {
         return builder.start();
     }
 
+    @Lazy(false)
+    @Bean(destroyMethod = "close")
+    @ConditionalOnBean(GroupStateMachines.class)
+    @ConditionalOnMissingBean
+    ReplicaNode quorateNode(
+            QuorateProperties properties,
+            GroupStateMachines states,
+            ObjectProvider<ReplicaNodeCustomizer> customizers) {
+        ReplicaNodeBuilder builder = new ReplicaSetup(properties).nodeBuilder();
+        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        return OpenParts.open(
+                parts -> {
+                    ReplicaNode node = parts.add(builder.start());
+                    node.groups().forEach(group -> node.open(group, states.of(group)));
+                    return node;
+                });
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(GroupStateMachines.class)
+    Replicas quorateOneReplica(Replica replica) {
+        return new Replicas.One(replica);
+    }
+
+    @Bean
+    @ConditionalOnBean(GroupStateMachines.class)
+    Replicas quorateManyReplicas(ReplicaNode node) {
+        return new Replicas.Many(node);
+    }
+
     private static ConsensusException noStateMachine() {
         return new ConsensusError.Invalid(
                         "no bean is a StateMachine; declare the state to replicate as a bean, or set quorate.enabled to false")
@@ -70,7 +104,7 @@ public class QuorateAutoConfiguration {
     // No destroy method: closing this view would close the replica while other beans still use it.
     @Bean(destroyMethod = "")
     @ConditionalOnBean(TypedStateMachine.class)
-    @ConditionalOnMissingBean(TypedReplica.class)
+    @ConditionalOnMissingBean({TypedReplica.class, GroupStateMachines.class})
     <C, R> TypedReplica<C, R> quorateTypedReplica(Replica replica, TypedStateMachine<C, R> state) {
         return replica.typed(state);
     }
@@ -100,6 +134,7 @@ public class QuorateAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnMissingBean(GroupStateMachines.class)
     LivenessReporter quorateLivenessReporter(Replica replica) {
         return new LivenessReporter(replica);
     }

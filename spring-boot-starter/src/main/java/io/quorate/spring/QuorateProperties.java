@@ -27,6 +27,7 @@ record QuorateProperties(
         @DefaultValue Map<String, Map<String, String>> engines,
         @DefaultValue Map<String, Map<String, String>> transports,
         @DefaultValue Map<String, Map<String, String>> storages,
+        @DefaultValue Map<String, String> admin,
         @DefaultValue Submit submit) {
 
     record Submit(

@@ -1,9 +1,9 @@
 package io.quorate.spring;
 
-import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Replica;
-import java.util.LinkedHashMap;
+import io.quorate.api.ReplicaNode;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,13 +28,24 @@ record ReplicaHealth(String status, Map<String, Object> details) {
         Optional<String> problem = problem(replica);
         Optional<String> failure =
                 replica.failure().map(error -> "has stopped: " + error.message());
-        Map<String, Object> details = details(replica.engine(), replica.engine().status());
+        Map<String, Object> details = ReplicaJson.details(replica);
         failure.or(() -> problem)
                 .ifPresent(phrase -> details.put("problem", "the replica " + phrase));
         if (failure.isPresent()) {
             return new ReplicaHealth("DOWN", details);
         }
         return new ReplicaHealth(problem.isEmpty() ? "UP" : "OUT_OF_SERVICE", details);
+    }
+
+    /**
+     * A node is up until it fails as a whole: each of its groups has a leader of its own, or none.
+     */
+    static ReplicaHealth of(ReplicaNode node) {
+        Map<String, Object> details = ReplicaJson.of(node);
+        Optional<ConsensusError> failure = node.status().failure();
+        failure.ifPresent(
+                error -> details.put("problem", "the node has stopped: " + error.message()));
+        return new ReplicaHealth(failure.isEmpty() ? "UP" : "DOWN", details);
     }
 
     /**
@@ -70,19 +81,5 @@ record ReplicaHealth(String status, Map<String, Object> details) {
                         READ_MILLIS_MAX,
                         TimeUnit.MILLISECONDS)
                 .join();
-    }
-
-    /** The engine's status as a map, for JSON output; {@code leader} is absent if none is known. */
-    static Map<String, Object> details(ConsensusEngine engine, EngineStatus status) {
-        Map<String, Object> details = new LinkedHashMap<>();
-        details.put("node", status.node().value());
-        details.put("engine", status.engine());
-        details.put("leading", status.leading());
-        status.leader().ifPresent(leader -> details.put("leader", leader.value()));
-        details.put("epoch", status.epoch());
-        details.put("decided", status.decided());
-        details.put("applied", status.applied());
-        details.put("explanation", engine.explain());
-        return details;
     }
 }

@@ -2,12 +2,16 @@ package io.quorate.spring;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.quorate.api.AdminPortProvider;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
@@ -15,29 +19,109 @@ import io.quorate.api.TransportProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
-/** Checks the properties, and turns them into a replica's builder. */
+/** Checks the properties, and turns them into the builder of a replica or a node. */
 record ReplicaSetup(QuorateProperties properties) {
 
+    private static final String LISTEN = "listen";
+
     ReplicaBuilder builder(StateMachine stateMachine) {
-        PartProperties<TransportProvider> transports =
-                new PartProperties<>("transport", Providers.transports(), properties.transports());
-        TransportProvider transport = transports.select(properties.transport(), "grpc");
-        transports.checkOnly(transport);
+        TransportProvider transport = transports().selectOnly(properties.transport(), "grpc");
+        StorageProvider storage = storages().selectOnly(properties.storage(), "wal");
         List<Member> members = MemberProperties.parse(properties, transport);
+        String engine = firstEngine();
         ReplicaBuilder builder =
                 Replica.builder(self(members), members, directory(), stateMachine)
                         .founding(properties.founding())
-                        .transport(transport.name(), transports.settings(transport.name()))
+                        .engine(engine, engines().settings(engine))
+                        .engineFactory(
+                                new SwitchableEngineFactory(
+                                        Engines.onClassPath(engines()::settings)))
+                        .transport(transport.name(), transports().settings(transport.name()))
+                        .storage(storage.name(), storages().settings(storage.name()))
                         .limits(PropertyChecks.parsed("submit", this::submitLimits));
+        setCluster(builder::cluster);
+        setAdmin(builder::admin);
+        return builder;
+    }
+
+    ReplicaNodeBuilder nodeBuilder() {
+        TransportProvider transport = transports().selectOnly(properties.transport(), "grpc");
+        if (!storages().selectOnly(properties.storage(), "wal").name().equals("wal")) {
+            throw PropertyChecks.invalid("storage", "a node with many groups has only 'wal'");
+        }
+        if (properties.founding() != FoundingRule.MAJORITY) {
+            throw PropertyChecks.invalid(
+                    "founding", "a node with many groups has no such rule; remove it");
+        }
+        List<Member> nodes = MemberProperties.parse(properties, transport);
+        ReplicaNodeBuilder builder =
+                ReplicaNode.builder(self(nodes), nodes, directory())
+                        .engine(firstEngine())
+                        .transport(transport.name(), transports().settings(transport.name()))
+                        .storageSettings(storages().settings("wal"))
+                        .limits(PropertyChecks.parsed("submit", this::submitLimits));
+        properties
+                .engines()
+                .keySet()
+                .forEach(name -> builder.engineSettings(name, engines().settings(name)));
+        setCluster(builder::cluster);
+        setAdmin(builder::admin);
+        return builder;
+    }
+
+    private PartProperties<EngineProvider> engines() {
+        return new PartProperties<>("engine", Providers.engines(), properties.engines());
+    }
+
+    private PartProperties<TransportProvider> transports() {
+        return new PartProperties<>("transport", Providers.transports(), properties.transports());
+    }
+
+    private PartProperties<StorageProvider> storages() {
+        return new PartProperties<>("storage", Providers.storages(), properties.storages());
+    }
+
+    /** Settings for other engines are allowed too, since a group can switch to them later. */
+    private String firstEngine() {
+        String first = engines().select(properties.engine(), "raft").name();
+        engines().checkAll();
+        return first;
+    }
+
+    private void setCluster(Function<String, ?> builder) {
         String cluster = properties.cluster();
         if (cluster != null) {
-            PropertyChecks.parsed("cluster", () -> builder.cluster(cluster));
+            PropertyChecks.parsed("cluster", () -> builder.apply(cluster));
         }
-        selectEngine(builder);
-        selectStorage(builder);
-        return builder;
+    }
+
+    private void setAdmin(BiConsumer<String, Map<String, String>> builder) {
+        Map<String, String> written = new LinkedHashMap<>(properties.admin());
+        String address = written.remove(LISTEN);
+        if (address != null && !address.isBlank()) {
+            AdminPortProvider port =
+                    ServiceLoader.load(AdminPortProvider.class)
+                            .findFirst()
+                            .orElseThrow(
+                                    () ->
+                                            PropertyChecks.invalid(
+                                                    "admin.listen",
+                                                    "add the module consensus-admin to the class path"));
+            builder.accept(
+                    address,
+                    PropertyChecks.parsed("admin", () -> PartProperties.settings(port, written)));
+        } else if (address == null && !written.isEmpty()) {
+            throw PropertyChecks.invalid(
+                    "admin.listen",
+                    "it is missing; without an address, the other settings of quorate.admin have no effect");
+        }
     }
 
     private NodeId self(List<Member> members) {
@@ -76,26 +160,5 @@ record ReplicaSetup(QuorateProperties properties) {
                 requireNonNullElse(given.timeout(), usual.timeout()),
                 requireNonNullElse(given.keyLifetime(), usual.keyLifetime()),
                 requireNonNullElse(given.keysMax(), usual.keysMax()));
-    }
-
-    /**
-     * Selects the initial engine. Settings for other engines are allowed too, since the group can
-     * switch to them later.
-     */
-    private void selectEngine(ReplicaBuilder builder) {
-        PartProperties<EngineProvider> engines =
-                new PartProperties<>("engine", Providers.engines(), properties.engines());
-        String first = engines.select(properties.engine(), "raft").name();
-        engines.checkAll();
-        builder.engine(first, engines.settings(first))
-                .engineFactory(new SwitchableEngineFactory(Engines.onClassPath(engines::settings)));
-    }
-
-    private void selectStorage(ReplicaBuilder builder) {
-        PartProperties<StorageProvider> storages =
-                new PartProperties<>("storage", Providers.storages(), properties.storages());
-        StorageProvider storage = storages.select(properties.storage(), "wal");
-        storages.checkOnly(storage);
-        builder.storage(storage.name(), storages.settings(storage.name()));
     }
 }

@@ -13,16 +13,22 @@ import io.quorate.api.Election;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.Member;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedReplica;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.micrometer.ReplicaNodeMetrics;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.generation.SwitchableEngine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
@@ -130,6 +138,7 @@ class StarterTest {
                     engines.paxos.priority=high | quorate.engines.paxos: setting 'priority'
                     transports.thrift.compression=zstd | quorate.transports.thrift: the transport is 'grpc'
                     storages.wal.size=1 | quorate.storages.wal: 'wal' has no setting 'size'
+                    admin.users=users.toml | quorate.admin.listen: it is missing
                     submit.timeout=0s | quorate.submit: timeout must be
                     """)
     void aWrongPropertyIsNamedAndNothingIsWritten(String property, String message) {
@@ -240,6 +249,93 @@ class StarterTest {
                     assertThat(add(context, 2)).isEqualTo(7);
                     assertThat(context.getBean(ReplicaEndpoint.class).status())
                             .containsEntry("engine", "paxos");
+                });
+    }
+
+    @Test
+    void onePropertyOpensTheAdminPortAndItsSettingsAreChecked() throws IOException {
+        int port = UnusedPorts.find(1).get(0);
+        ApplicationContextRunner open =
+                application.withPropertyValues("quorate.admin.listen=127.0.0.1:" + port);
+        open.run(context -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+        open.withPropertyValues("quorate.admin.tls-kye=key.pem")
+                .run(
+                        context ->
+                                assertThat(context)
+                                        .getFailure()
+                                        .hasStackTraceContaining("quorate.admin: ")
+                                        .hasStackTraceContaining("tls-kye"));
+    }
+
+    @Test
+    void theEndpointNamesWhatARequestLacks() {
+        application.run(
+                context -> {
+                    ReplicaEndpoint endpoint = context.getBean(ReplicaEndpoint.class);
+                    Map.of(
+                                    "grow",
+                                    "none of the operations",
+                                    "add",
+                                    "needs the field 'address'",
+                                    "remove",
+                                    "no member votes")
+                            .forEach(
+                                    (operation, problem) -> {
+                                        WebEndpointResponse<Map<String, Object>> answer =
+                                                endpoint.run(operation, 1, null, null, null);
+                                        assertThat(answer.getStatus()).isEqualTo(400);
+                                        assertThat(answer.getBody().get("error"))
+                                                .asString()
+                                                .contains(problem);
+                                    });
+                    add(context, 1);
+                    assertThat(endpoint.run("snapshot", null, null, null, null).getBody())
+                            .containsKey("position");
+                    assertThat(endpoint.run("digest", null, null, null, null).getBody())
+                            .containsEntry("equal", true);
+                    try (InputStream backup =
+                            context.getBean(BackupEndpoint.class)
+                                    .backup(null)
+                                    .getBody()
+                                    .getInputStream()) {
+                        assertThat(backup)
+                                .asString(StandardCharsets.ISO_8859_1)
+                                .startsWith("QUORATEB");
+                    }
+                });
+    }
+
+    @Test
+    void stateMachinesByGroupMakeANodeThatOpensItsGroupsAgain() {
+        Map<Integer, Sum> sums = new TreeMap<>();
+        ApplicationContextRunner many =
+                withoutState.withBean(
+                        GroupStateMachines.class,
+                        () -> group -> sums.compute(group, (number, old) -> new Sum()));
+        many.run(
+                context -> {
+                    Sum sum = new Sum();
+                    Replica added =
+                            context.getBean(ReplicaNode.class).add(7, Member.voters(address), sum);
+                    added.typed(sum).submit(5L).toCompletableFuture().join();
+                });
+        many.run(
+                context -> {
+                    Replica opened = context.getBean(ReplicaNode.class).replica(7).orElseThrow();
+                    assertThat(opened.typed(sums.get(7)).submit(2L).toCompletableFuture().join())
+                            .isEqualTo(7);
+
+                    ReplicaNodeEndpoint endpoint = context.getBean(ReplicaNodeEndpoint.class);
+                    assertThat(
+                                    endpoint.run(7, "switch-engine", null, null, null, "paxos")
+                                            .getBody())
+                            .containsEntry("engine", "paxos");
+                    assertThat(endpoint.run(8, "members", null, null, null, null).getStatus())
+                            .isEqualTo(404);
+                    assertThat(health(context).getStatus()).isEqualTo(Status.UP);
+                    assertThat(context)
+                            .hasSingleBean(ReplicaNodeMetrics.class)
+                            .doesNotHaveBean(Replica.class);
                 });
     }
 
