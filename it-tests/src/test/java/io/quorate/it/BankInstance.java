@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.quorate.cli.local.Folders;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,6 +24,9 @@ final class BankInstance {
 
     private final ProcessBuilder command;
     private final Path log;
+    private final Path volume;
+    private final BankPods pods;
+    private final int node;
     private final int port;
 
     /** Counts the starts and the ends; it is odd while the instance serves. */
@@ -30,8 +34,11 @@ final class BankInstance {
 
     private Process process;
 
-    BankInstance(Path project, int node, int port, String members) {
-        this.port = port;
+    BankInstance(Path project, int node, BankPods pods) {
+        this.pods = pods;
+        this.node = node;
+        this.port = pods.httpPort(node);
+        this.volume = project.resolve("volume");
         this.log = project.resolve("bank.log");
         this.command =
                 new ProcessBuilder(
@@ -45,23 +52,28 @@ final class BankInstance {
                                         "-Xmx200m",
                                         "-jar",
                                         "target/bank-1.jar",
-                                        "--server.port=" + port,
-                                        "--quorate.node=" + node,
-                                        "--quorate.members=" + members,
+
                                         // A loaded machine must not turn into an error.
                                         "--quorate.submit.timeout=100s",
                                         "--spring.mvc.async.request-timeout=110s",
                                         // A restarted instance then needs a snapshot.
                                         "--quorate.engines.raft.snapshot-entries=100",
                                         "--quorate.engines.raft.kept-entries=10",
-                                        "--management.endpoint.quorate.access=unrestricted"))
+                                        "--management.endpoint.quorate.access=unrestricted",
+                                        "--management.endpoint.quoratebackup.access=read-only",
+                                        "--management.endpoints.web.exposure.include=*"))
                         .directory(project.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     }
 
     void start() throws IOException {
+        command.environment().putAll(pods.environment(node, volume));
         process = command.start();
+    }
+
+    void deleteVolume() {
+        Folders.remove(volume);
     }
 
     void awaitReady() throws IOException, InterruptedException {
@@ -117,7 +129,11 @@ final class BankInstance {
     }
 
     HttpResponse<String> changeEngine(String engine) throws IOException, InterruptedException {
-        return post(request("/actuator/quorate"), "{\"engine\":\"" + engine + "\"}");
+        return post("/actuator/quorate", "{\"engine\":\"" + engine + "\"}");
+    }
+
+    HttpResponse<String> post(String path, String json) throws IOException, InterruptedException {
+        return post(request(path), json);
     }
 
     private static HttpResponse<String> post(HttpRequest.Builder request, String json)

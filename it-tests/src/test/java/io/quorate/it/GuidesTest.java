@@ -20,7 +20,7 @@ class GuidesTest {
             Pattern.compile("(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|xml|yaml)\\n(.*?)^```\\n");
     private static final Pattern COMPILED =
             Pattern.compile(
-                    "examples/\\w+/(pom\\.xml|src/(main|test)/java/.+\\.java|src/main/resources/.+\\.yaml)");
+                    "examples/\\w+/(pom\\.xml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/resources/.+\\.yaml)");
 
     private static List<Path> guides() throws IOException {
         try (Stream<Path> files = Files.list(Quorate.root().resolve("docs/guides"))) {

@@ -3,7 +3,6 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.BankClients.Answered;
-import io.quorate.process.UnusedPorts;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -12,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The example bank, built outside the tree and run as three processes. Each has another build: on
- * Spring Boot 4, and on 3.5 with and without {@code quorate-bom}.
+ * Spring Boot 4, and on 3.5 with and without {@code quorate-bom}. Their members change as the guide
+ * says.
  */
 @Timeout(1_800)
 class SpringIT {
@@ -43,22 +43,30 @@ class SpringIT {
     }
 
     @Test
-    void everyTransferHappensOnceWhileLeadersDieAndEnginesChange() throws Exception {
+    void everyTransferHappensOnceWhileLeadersDieAndEnginesAndMembersChange() throws Exception {
         build();
-        start();
+        BankPods pods = new BankPods();
+        grow(pods);
         List<Answered> answers;
         try (BankClients clients = new BankClients(instances)) {
             killLeaders(clients, KILLS / 3);
             changeEngine(clients, "paxos");
             killLeaders(clients, KILLS / 3);
+            replaceThird(pods);
             changeEngine(clients, "raft");
             killLeaders(clients, KILLS - KILLS / 3 * 2);
+            removeThirdAndAddItAgain(pods);
+            clients.awaitMore(50);
             answers = clients.stop();
         }
         for (BankInstance instance : instances) {
             assertRepeatsGetTheFirstAnswer(instance, answers);
             assertBadRequestsAreRefused(instance, answers.get(0));
             assertThat(balances(instance)).isEqualTo(BankClients.books(answers));
+            assertThat(instance.post("/actuator/quorate/digest", "{}").body())
+                    .doesNotContain("diverged", "suspected", "split")
+                    .contains("\"verdict\":\"equal\"");
+            assertThat(instance.get("/actuator/quoratebackup").body()).startsWith("QUORATEB");
             assertThat(instance.get("/actuator/health").body()).contains("\"quorate\":{");
             assertThat(instance.json("/actuator/metrics/quorate.voters").toString())
                     .contains("\"value\":3.0");
@@ -101,24 +109,48 @@ class SpringIT {
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     }
 
-    private void start() throws IOException, InterruptedException {
-        String members =
-                UnusedPorts.find(BUILDS.size()).stream()
-                        .map(port -> "127.0.0.1:" + port)
-                        .collect(Collectors.joining(","));
+    private void grow(BankPods pods) throws IOException, InterruptedException {
         for (String build : BUILDS) {
-            BankInstance instance =
-                    new BankInstance(
-                            directory.resolve(build),
-                            instances.size() + 1,
-                            UnusedPorts.find(1).get(0),
-                            members);
-            instances.add(instance);
-            instance.start();
+            instances.add(new BankInstance(directory.resolve(build), instances.size() + 1, pods));
         }
-        for (BankInstance instance : instances) {
-            instance.awaitReady();
+        instances.get(0).start();
+        pods.patchMembers();
+        instances.get(1).start();
+        instances.get(2).start();
+        instances.get(0).awaitReady();
+        pods.quorate("cluster add 2");
+        pods.quorate("cluster add 3");
+        instances.get(1).awaitReady();
+        instances.get(2).awaitReady();
+    }
+
+    private void replaceThird(BankPods pods) throws IOException, InterruptedException {
+        BankInstance third = instances.get(2);
+        third.kill();
+        third.deleteVolume();
+        startAsLearner(third, CompletableFuture.runAsync(() -> pods.quorate("cluster replace 3")));
+    }
+
+    private void removeThirdAndAddItAgain(BankPods pods) throws IOException, InterruptedException {
+        BankInstance third = instances.get(2);
+        // The clients count an error of a running instance, so it is stopped before it is removed.
+        third.kill();
+        pods.curl(instances.get(1), "remove");
+        third.deleteVolume();
+        startAsLearner(third, CompletableFuture.runAsync(() -> pods.quorate("cluster add 3")));
+        pods.curl(instances.get(0), "add");
+    }
+
+    /** Starts an instance once {@code change} has made it a learner, and waits for that change. */
+    private void startAsLearner(BankInstance instance, CompletableFuture<Void> change)
+            throws IOException, InterruptedException {
+        while (!change.isDone()
+                && !instances.get(0).get("/actuator/quorate").body().contains("\"votes\":false")) {
+            Thread.sleep(50);
         }
+        instance.start();
+        change.join();
+        instance.awaitReady();
     }
 
     private void killLeaders(BankClients clients, int count) throws Exception {

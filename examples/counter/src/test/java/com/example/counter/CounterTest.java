@@ -6,9 +6,6 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.TypedReplica;
-import io.quorate.runtime.generation.EngineChange;
-import io.quorate.runtime.generation.SwitchableEngine;
-import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.testkit.submit.StateMachineCheck;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -78,15 +75,14 @@ class CounterTest {
             Replica replica =
                     Replica.builder(self, members, folder.resolve("node-" + self), counter)
                             .engine("paxos")
-                            .engineFactory(new SwitchableEngineFactory())
                             .start();
             counters.put(self, counter);
             replicas.put(self, replica);
         }
         add(1);
 
-        SwitchableEngine engine = (SwitchableEngine) replicas.get(leader()).engine();
-        engine.changeEngine(EngineChange.to("raft")).toCompletableFuture().join();
+        Replica replica = replicas.get(NodeId.of(1));
+        replica.admin().changeEngine("raft", Map.of()).toCompletableFuture().join();
 
         add(10);
         for (NodeId id : replicas.keySet()) {
