@@ -122,7 +122,6 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
 
     @Override
     public final void applyGroupTimer(String name) {
-        CommandBoundary.reach();
         lock.lock();
         try {
             beginChange();

@@ -78,9 +78,16 @@ final class DurableSessions implements StateMachine {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        List<Bytes> results =
-                deduplicator.apply(decisions, own -> context.execute(own, this::execute));
-        reachBoundary();
+        List<Bytes> results;
+        try {
+            results = deduplicator.apply(decisions, own -> context.execute(own, this::execute));
+            CommandBoundary.reach();
+        } catch (ConsensusException e) {
+            if (e.error() instanceof ConsensusError.Closed) {
+                CUT_OFF.add(state);
+            }
+            throw e;
+        }
         commit(decisions.get(decisions.size() - 1).position());
         return results;
     }
@@ -97,19 +104,10 @@ final class DurableSessions implements StateMachine {
     private List<Bytes> execute(List<Decision> decisions) {
         List<Bytes> results = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
-            reachBoundary();
+            CommandBoundary.reach();
             results.add(state.execute(decision));
         }
         return results;
-    }
-
-    private void reachBoundary() {
-        try {
-            CommandBoundary.reach();
-        } catch (ConsensusException closed) {
-            CUT_OFF.add(state);
-            throw closed;
-        }
     }
 
     @Override

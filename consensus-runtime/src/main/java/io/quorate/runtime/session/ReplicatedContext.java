@@ -7,6 +7,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.GroupContext;
 import io.quorate.api.StateMachine;
 import io.quorate.api.VersionedStateMachine;
+import io.quorate.api.support.CommandBoundary;
 import io.quorate.runtime.session.TimerTable.Timer;
 import java.io.IOException;
 import java.time.Duration;
@@ -131,6 +132,7 @@ final class ReplicatedContext implements GroupContext {
     }
 
     private void enter(long at, Runnable call) {
+        CommandBoundary.reach();
         position = at;
         applying = Thread.currentThread();
         try {
