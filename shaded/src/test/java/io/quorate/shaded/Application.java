@@ -7,6 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.process.UnusedPorts;
@@ -22,9 +23,12 @@ import java.util.Map;
 
 /**
  * An application whose commands are its own Protobuf messages. Its arguments are groups such as
- * {@code raft-grpc-3-tls}; it runs each in turn, and prints a line with the outcome.
+ * {@code raft-grpc-3-tls-admin}; it runs each in turn, and prints a line with the outcome. A group
+ * with an admin port runs until the input ends.
  */
 final class Application {
+
+    static final String WAITING = "waits at its admin port";
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -32,6 +36,7 @@ final class Application {
     private final String transport;
     private final int size;
     private final boolean hasTls;
+    private final boolean hasAdmin;
     private final Path folder;
     private final List<Replica> replicas = new ArrayList<>();
 
@@ -40,7 +45,8 @@ final class Application {
         engine = parts[0];
         transport = parts[1];
         size = Integer.parseInt(parts[2]);
-        hasTls = group.endsWith("-tls");
+        hasTls = group.contains("-tls");
+        hasAdmin = group.contains("-admin");
         folder = Path.of(group);
     }
 
@@ -62,6 +68,10 @@ final class Application {
             replicas.remove(0).close();
         }
         long sum = add(2);
+        if (hasAdmin) {
+            System.out.println(WAITING);
+            System.in.readAllBytes();
+        }
         replicas.forEach(Replica::close);
         return "the sum is " + sum;
     }
@@ -74,12 +84,17 @@ final class Application {
                                 .toArray(String[]::new));
         for (Member member : members) {
             NodeId id = member.id();
-            replicas.add(
+            ReplicaBuilder builder =
                     Replica.builder(id, members, folder.resolve("node-" + id), new Sum())
                             .engine(engine)
                             .transport(transport, settings(id))
-                            .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE))
-                            .start());
+                            .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));
+            if (hasAdmin && id.value() == size) {
+                builder.admin(
+                        "127.0.0.1:" + Integer.getInteger("admin.port"),
+                        Map.of("http_listen", "127.0.0.1:" + Integer.getInteger("page.port")));
+            }
+            replicas.add(builder.start());
         }
     }
 

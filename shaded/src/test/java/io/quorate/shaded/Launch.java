@@ -2,9 +2,11 @@ package io.quorate.shaded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.process.UnusedPorts;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +16,11 @@ import java.util.stream.Stream;
 
 /** Runs the {@link Application} in a JVM of its own, on a given class path. */
 final class Launch {
+
+    /** What a test does while the application runs. */
+    interface Visit {
+        void make(int adminPort, int pagePort) throws IOException;
+    }
 
     private Launch() {}
 
@@ -30,13 +37,15 @@ final class Launch {
     }
 
     /** Returns the application's output, with its log. */
-    static String run(Path folder, Stream<String> classPath, String... groups)
+    static String run(Path folder, Stream<String> classPath, Visit visit, String... groups)
             throws IOException, InterruptedException {
+        List<Integer> ports = UnusedPorts.find(2);
         issueCertificates(folder);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-XX:TieredStopAtLevel=1");
         command.add("-Dorg.slf4j.simpleLogger.log.io.quorate.shaded.io.netty.util=debug");
+        command.addAll(List.of("-Dadmin.port=" + ports.get(0), "-Dpage.port=" + ports.get(1)));
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath.toList())));
         command.add(Application.class.getName());
         command.addAll(List.of(groups));
@@ -48,13 +57,27 @@ final class Launch {
                         .redirectOutput(output.toFile())
                         .start();
         try {
+            long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
+            while (!read(output).contains(Application.WAITING)
+                    && !process.waitFor(50, TimeUnit.MILLISECONDS)) {
+                assertThat(System.nanoTime() - deadline).as(read(output)).isNegative();
+            }
+            visit.make(ports.get(0), ports.get(1));
+            process.getOutputStream().close();
             boolean hasEnded = process.waitFor(5, TimeUnit.MINUTES);
-            String said = Files.readString(output);
+            String said = read(output);
             assertThat(hasEnded && process.exitValue() == 0).as(said).isTrue();
             return said;
+        } catch (RuntimeException | IOException e) {
+            throw new AssertionError(read(output), e);
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    /** The application may be in the middle of a character. */
+    private static String read(Path output) throws IOException {
+        return Files.readString(output, StandardCharsets.ISO_8859_1);
     }
 
     private static void issueCertificates(Path folder) {

@@ -23,11 +23,13 @@ class OldLibrariesIT {
                         "paxos-thrift-3",
                         "raft-grpc-1",
                         "raft-thrift-1",
+                        "raft-thrift-1-admin",
                         "paxos-thrift-1");
 
         assertRefused(said, "raft-thrift-3", "Protobuf 4.34", "protobuf-java-3.25.5");
         assertRefused(said, "paxos-thrift-3", "Protobuf 4.34", "protobuf-java-3.25.5");
         assertRefused(said, "raft-grpc-1", "Protobuf 4.34", "protobuf-java-3.25.5");
+        assertRefused(said, "raft-thrift-1-admin", "Protobuf 4.34", "protobuf-java-3.25.5");
         assertThat(said).contains("raft-thrift-1: the sum is 42", "paxos-thrift-1: the sum is 42");
     }
 
@@ -60,7 +62,11 @@ class OldLibrariesIT {
                         .toList();
         Stream<String> others =
                 Launch.plain().filter(path -> old.stream().noneMatch(jar -> replaces(jar, path)));
-        return Launch.run(folder, Stream.concat(old.stream().map(Launch::old), others), groups);
+        return Launch.run(
+                folder,
+                Stream.concat(old.stream().map(Launch::old), others),
+                (admin, page) -> {},
+                groups);
     }
 
     private static boolean replaces(String jar, String path) {

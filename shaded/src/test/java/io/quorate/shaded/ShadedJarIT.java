@@ -2,10 +2,24 @@ package io.quorate.shaded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
@@ -33,11 +47,12 @@ class ShadedJarIT {
                 Launch.run(
                         folder,
                         Stream.of(own, Stream.of(JAR), others).flatMap(part -> part),
-                        "raft-grpc-3-tls",
+                        ShadedJarIT::askForStatus,
+                        "raft-grpc-3-tls-admin",
                         "paxos-thrift-3");
 
         assertThat(said)
-                .contains("raft-grpc-3-tls: the sum is 42", "paxos-thrift-3: the sum is 42")
+                .contains("raft-grpc-3-tls-admin: the sum is 42", "paxos-thrift-3: the sum is 42")
                 .contains("has no connection to node")
                 .doesNotContain("NoSuchMethodError", "NoClassDefFoundError", "differ in their");
         if (System.getProperty("os.name").equals("Linux")
@@ -45,6 +60,37 @@ class ShadedJarIT {
             assertThat(said)
                     .containsPattern("Successfully loaded .*shaded_netty_transport_native_epoll")
                     .containsPattern("Successfully loaded .*shaded_netty_tcnative");
+        }
+    }
+
+    /** Asks as the command does, with the plain gRPC, and then as a browser does. */
+    private static void askForStatus(int adminPort, int pagePort) throws IOException {
+        MethodDescriptor<StatusRequest, StatusReply> status =
+                MethodDescriptor.newBuilder(
+                                ProtoUtils.marshaller(StatusRequest.getDefaultInstance()),
+                                ProtoUtils.marshaller(StatusReply.getDefaultInstance()))
+                        .setType(MethodDescriptor.MethodType.UNARY)
+                        .setFullMethodName("quorate.kv.v1.KvService/Status")
+                        .build();
+        ManagedChannel channel =
+                NettyChannelBuilder.forAddress("127.0.0.1", adminPort).usePlaintext().build();
+        try {
+            CallOptions patient = CallOptions.DEFAULT.withDeadlineAfter(2, TimeUnit.MINUTES);
+            StatusReply reply =
+                    ClientCalls.blockingUnaryCall(
+                            channel, status, patient, StatusRequest.getDefaultInstance());
+            assertThat(reply.getNode()).isEqualTo(3);
+        } finally {
+            channel.shutdownNow();
+        }
+        assertThat(page(pagePort, "/")).contains("<html");
+        assertThat(page(pagePort, "/status")).contains("raft");
+    }
+
+    private static String page(int port, String path) throws IOException {
+        URL url = URI.create("http://127.0.0.1:" + port + path).toURL();
+        try (InputStream in = url.openConnection(Proxy.NO_PROXY).getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
