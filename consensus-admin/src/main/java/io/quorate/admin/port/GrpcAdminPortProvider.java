@@ -1,5 +1,6 @@
 package io.quorate.admin.port;
 
+import io.grpc.StatusOr;
 import io.quorate.api.AdminPortProvider;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -9,9 +10,14 @@ import io.quorate.api.library.Library;
 import io.quorate.api.support.OpenParts;
 import io.quorate.kv.v1.StatusRequest;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Opens admin ports that speak gRPC, as the {@code quorate} command does. */
 public final class GrpcAdminPortProvider implements AdminPortProvider {
+
+    private static final String PART = "the admin port";
+    private static final Library GRPC = new Library("gRPC", "1.68.1", List.of("io.grpc.Status"));
 
     /** For {@link java.util.ServiceLoader}. */
     public GrpcAdminPortProvider() {}
@@ -33,6 +39,13 @@ public final class GrpcAdminPortProvider implements AdminPortProvider {
 
     @Override
     public Port open(Plan plan) {
+        SettingProblem.refuse(
+                Stream.of(
+                                Library.PROTOBUF.problem(
+                                        PART, () -> StatusRequest.getDefaultInstance()),
+                                GRPC.problem(PART, () -> StatusOr.class))
+                        .flatMap(Optional::stream)
+                        .toList());
         PortSettings settings = new PortSettings(plan);
         SettingProblem.refuse(settings.problems());
         SettingProblem.refuse(
