@@ -27,6 +27,8 @@ public enum ConcernKind {
     SNAPSHOT_ROOM,
     /** The node's last attempt to take a snapshot has failed. */
     SNAPSHOT_FAILURE,
+    /** The state machine makes no progress, although commands wait for it. */
+    STATE_MACHINE_STALLED,
     /** The disk will soon have no space for writes. */
     DISK_LOW,
     /** The check of the disk has hung or failed for a minute. */

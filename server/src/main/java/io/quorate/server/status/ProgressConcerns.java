@@ -15,7 +15,10 @@ import java.util.Set;
 @Replicated
 final class ProgressConcerns implements StatusPart {
     private static final Set<String> KINDS =
-            Set.of(ConcernKind.MEMBER_BEHIND.word(), ConcernKind.ENGINE_CHANGE.word());
+            Set.of(
+                    ConcernKind.MEMBER_BEHIND.word(),
+                    ConcernKind.ENGINE_CHANGE.word(),
+                    ConcernKind.STATE_MACHINE_STALLED.word());
 
     private final Group group;
 
