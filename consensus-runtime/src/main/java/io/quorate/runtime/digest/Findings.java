@@ -124,7 +124,7 @@ final class Findings {
     private String replacement() {
         return isReplaceable
                 ? "replace it: stop it, empty its folder, and start it when the command says so"
-                : "move its replica of the group to another node";
+                : "take it out of the members, remove its replica there, and let it join again";
     }
 
     private String command(Result result) {
