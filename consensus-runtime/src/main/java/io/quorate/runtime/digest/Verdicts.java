@@ -18,15 +18,20 @@ import java.util.function.Function;
 /**
  * Judges the samples of one round.
  *
- * <p>A member has diverged only if a majority of the voters has another state, in the same version
- * of the application, and the difference is proven: the states are canonical, or that majority has
- * also accepted or rejected other commands. Either sign alone is a suspicion, since equal states
- * may have different snapshots, and a command may fail on one node after it has had its effect.
+ * <p>A member has diverged only if a majority of the voters has another state, and the difference
+ * is proven: the states are canonical and of one version of the application, or that majority has
+ * also accepted or rejected other commands, and its version is not older. Either sign alone is a
+ * suspicion, since equal states may have different snapshots, and a command may fail on one node
+ * after it has had its effect.
  */
 final class Verdicts {
 
-    /** Only states of one kind can be compared. */
-    private record Kind(int version, boolean isCanonical) {}
+    /** Equal states of different kinds may have different digests. */
+    private record Kind(int version, boolean isCanonical) {
+        boolean isAtMost(Kind other) {
+            return isCanonical == other.isCanonical && version <= other.version;
+        }
+    }
 
     private record State(Kind kind, Bytes digest) {}
 
@@ -79,36 +84,23 @@ final class Verdicts {
         if (own == null) {
             return withoutState(node, whyNoState(node));
         }
-        Optional<State> majority = majorityOf(voter -> Optional.ofNullable(states.get(voter)));
-        State reference = majority.orElseGet(() -> states.values().iterator().next());
-        if (!own.kind.equals(reference.kind)) {
-            return withoutState(node, whyOtherKind(own.kind, reference.kind));
-        }
-        if (majority.isEmpty()) {
-            return withoutMajority(node, own);
-        }
-        return own.equals(reference) ? equal(node, own) : outvoted(node, own, reference);
+        return majorityOf(voter -> Optional.ofNullable(states.get(voter)))
+                .map(majority -> against(majority, node, own))
+                .orElseGet(() -> withoutMajority(node, own));
     }
 
-    private Result withoutMajority(NodeId node, State own) {
-        List<State> comparable =
-                states.values().stream().filter(each -> each.kind.equals(own.kind)).toList();
-        if (comparable.size() == 1) {
-            return withoutState(node, "no other member can be compared with it");
+    private Result against(State majority, NodeId node, State own) {
+        if (own.digest.equals(majority.digest)) {
+            return equal(node, own);
         }
-        return comparable.stream().allMatch(own::equals)
-                ? equal(node, own)
-                : result(node, Verdict.SPLIT, "the states differ at position " + position);
-    }
-
-    private Result outvoted(NodeId node, State own, State majority) {
         String differs = "its state differs from the majority's at position " + position;
         Optional<String> rejections =
-                majorityOf(this::courseOf)
-                        .filter(course -> course.state.equals(majority))
-                        .flatMap(course -> deviation(node, course.rejected));
-        if (rejections.isPresent()) {
+                majorityOf(this::courseOf).flatMap(course -> deviation(node, course.rejected));
+        if (rejections.isPresent() && own.kind.isAtMost(majority.kind)) {
             return result(node, Verdict.DIVERGED, rejections.get() + ", and " + differs);
+        }
+        if (!own.kind.equals(majority.kind)) {
+            return withoutState(node, whyOtherKind(own.kind, majority.kind));
         }
         return own.kind.isCanonical
                 ? result(node, Verdict.DIVERGED, differs)
@@ -116,6 +108,21 @@ final class Verdicts {
                         node,
                         Verdict.SUSPECTED,
                         "its snapshot differs from the majority's at position " + position);
+    }
+
+    private Result withoutMajority(NodeId node, State own) {
+        Kind first = states.values().iterator().next().kind;
+        if (!own.kind.equals(first)) {
+            return withoutState(node, whyOtherKind(own.kind, first));
+        }
+        List<State> comparable =
+                states.values().stream().filter(each -> each.kind.equals(first)).toList();
+        if (comparable.size() == 1) {
+            return withoutState(node, "no other member can be compared with it");
+        }
+        return comparable.stream().allMatch(own::equals)
+                ? equal(node, own)
+                : result(node, Verdict.SPLIT, "the states differ at position " + position);
     }
 
     private Optional<Course> courseOf(NodeId node) {
@@ -143,7 +150,10 @@ final class Verdicts {
 
     private Result equal(NodeId node, State own) {
         List<NodeId> alike =
-                states.keySet().stream().filter(each -> own.equals(states.get(each))).toList();
+                states.entrySet().stream()
+                        .filter(each -> each.getValue().digest.equals(own.digest))
+                        .map(Map.Entry::getKey)
+                        .toList();
         Optional<Bytes> usual = majorityOf(alike, this::exactOf);
         boolean isReordered = usual.isEmpty() || !usual.equals(exactOf(node));
         return result(

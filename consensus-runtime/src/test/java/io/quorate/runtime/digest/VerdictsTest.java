@@ -199,6 +199,24 @@ class VerdictsTest {
     }
 
     @Test
+    void olderVersionThatRejectsANewCommandStops() {
+        one.version = 1;
+        two.version = 1;
+        divergeThird();
+
+        assertThat(rig.stopped()).containsExactly(3);
+    }
+
+    /** It may only have replayed the log with stricter results, and save another format. */
+    @Test
+    void firstReplicaOfANewerVersionIsOnlySuspected() {
+        three.version = 1;
+        divergeThird();
+
+        assertThat(rig.verdictsAt(1)).containsExactly(EQUAL, EQUAL, SUSPECTED);
+    }
+
+    @Test
     void withoutAMajorityNobodyStops() {
         Words wrong = new Words.Canonical();
         wrong.unknown = "new";
