@@ -263,6 +263,7 @@ class ManualTest {
                                 "io.quorate.runtime",
                                 "io.quorate.server.config",
                                 "io.quorate.server.node",
+                                "java.io",
                                 "java.nio.file",
                                 "java.time",
                                 "java.util",

@@ -27,7 +27,7 @@ final class Findings {
     private static final String DIVERGED = "diverged";
     private static final String STATES_DIFFER = "states-differ";
     private static final String HARMLESS =
-            "; if equal states can have different snapshots, implement CanonicalState";
+            "if equal states can have different snapshots, implement CanonicalState; otherwise ";
 
     private final String group;
     private final boolean isReplaceable;
@@ -108,16 +108,16 @@ final class Findings {
     private Concern suspected(Result result) {
         return new Concern(
                 STATES_DIFFER,
-                "node " + result.node() + " may have diverged: " + result.detail() + HARMLESS,
-                "otherwise mend the cause, and " + replacement(),
+                "node " + result.node() + " may have diverged: " + result.detail(),
+                HARMLESS + "mend the cause, and " + replacement(),
                 command(result));
     }
 
     private static Concern split(Result first) {
         return new Concern(
                 STATES_DIFFER,
-                first.detail() + ", and no majority of the voters agrees" + HARMLESS,
-                "otherwise mend the cause, decide which replica is right, and replace the others",
+                first.detail() + ", and no majority of the voters agrees",
+                HARMLESS + "mend the cause, decide which replica is right, and replace the others",
                 "quorate cluster digest");
     }
 
