@@ -312,6 +312,16 @@ struct StatusRequest {
   2: optional i64 past_after_millis
 }
 
+struct MemberDigest {
+  1: i32 node
+  // Empty if the member has given none.
+  2: binary digest
+  // equal, not-compared, split, suspected or diverged.
+  3: string verdict
+  // The reason for the verdict, for people; may be empty.
+  4: string detail
+}
+
 struct MemberStatus {
   1: i32 node
   2: string address
@@ -504,6 +514,9 @@ struct StatusReply {
   80: string history
   // The number of the group, if the node hosts many.
   90: optional i32 group
+  // How the states of all members compare at digest_position. Only from an application, and only if
+  // the request asks for a digest.
+  120: list<MemberDigest> member_digests
 }
 
 struct SetFaultRequest {

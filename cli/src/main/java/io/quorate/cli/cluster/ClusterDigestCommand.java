@@ -1,16 +1,21 @@
 package io.quorate.cli.cluster;
 
+import com.google.protobuf.ByteString;
 import io.quorate.admin.json.Json;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
-import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
+import io.quorate.kv.v1.MemberDigest;
 import io.quorate.kv.v1.StatusReply;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 
 /** {@code quorate cluster digest}. */
@@ -18,14 +23,18 @@ import picocli.CommandLine.Command;
         name = "digest",
         description = {
             "Compares digests of the nodes' complete states.",
-            "Only states at the same position can be compared, so while clients write, "
-                    + "it retries a few times. Exit code 1 if states differ, or could not be "
+            "Only states at the same position can be compared. An application's replicas agree on one; for a server, "
+                    + "it retries a few times while clients write. Exit code 1 if states differ, or could not be "
                     + "compared."
         },
         footer = {"  quorate cluster digest", "  quorate cluster digest --timeout 60 --json"})
 final class ClusterDigestCommand extends ClusterCommand {
 
     private static final int ATTEMPTS_MAX = 5;
+
+    private static final String EQUAL = "equal";
+    private static final String NOT_COMPARED = "not-compared";
+    private static final Set<String> CONCERNS = Set.of("diverged", "states-differ");
 
     /**
      * How many hex digits of a digest are shown in a terminal. The full digest would make a row
@@ -35,13 +44,88 @@ final class ClusterDigestCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        NodeReplies nodes = NodeReplies.ask(endpoints().config(), true);
+        NodeReplies nodes = ask();
+        Optional<StatusReply> compared =
+                nodes.replies().values().stream()
+                        .filter(reply -> reply.getMemberDigestsCount() > 0)
+                        .min(Comparator.comparingLong(reply -> count(reply, NOT_COMPARED)));
+        return compared.isPresent()
+                ? reportOfApplication(compared.get(), nodes)
+                : compareServers(nodes);
+    }
+
+    /** One replica of an application compares all, so the others need not be asked. */
+    private NodeReplies ask() {
+        try (StatusRound round = new StatusRound(endpoints().config(), true)) {
+            return round.withoutRelays().run();
+        }
+    }
+
+    private static long count(StatusReply reply, String verdict) {
+        return reply.getMemberDigestsList().stream()
+                .filter(member -> member.getVerdict().equals(verdict))
+                .count();
+    }
+
+    private int reportOfApplication(StatusReply reply, NodeReplies nodes) {
+        long open = count(reply, NOT_COMPARED);
+        Verdict verdict =
+                open + count(reply, EQUAL) < reply.getMemberDigestsCount()
+                        ? Verdict.DIFFERENT
+                        : open > 0 ? Verdict.OPEN : Verdict.EQUAL;
+        List<Json> rows =
+                reply.getMemberDigestsList().stream().map(member -> json(reply, member)).toList();
+        report(
+                json(verdict).put("nodes", rows),
+                () -> {
+                    print(reply, verdict);
+                    printAdvice(nodes);
+                });
+        return verdict.exitCode();
+    }
+
+    private void print(StatusReply reply, Verdict verdict) {
+        Table table = new Table("node", "position", "verdict", "digest");
+        for (MemberDigest member : reply.getMemberDigestsList()) {
+            boolean isGiven = !member.getDigest().isEmpty();
+            table.row(
+                    member.getNode(),
+                    isGiven ? reply.getDigestPosition() : "-",
+                    member.getVerdict(),
+                    isGiven ? shown(hex(member.getDigest())) : "-");
+        }
+        table.print(out());
+        reply.getMemberDigestsList().stream()
+                .filter(member -> !member.getDetail().isEmpty())
+                .forEach(
+                        member ->
+                                out().println(
+                                                "node "
+                                                        + member.getNode()
+                                                        + ": "
+                                                        + member.getDetail()));
+        out().println(
+                        verdict == Verdict.OPEN
+                                ? "not all nodes could be compared"
+                                : verdict.sentence);
+    }
+
+    private void printAdvice(NodeReplies nodes) {
+        nodes.verdict().concerns().stream()
+                .filter(concern -> CONCERNS.contains(concern.kind()))
+                .map(concern -> concern.advice(endpoints().again()))
+                .distinct()
+                .forEach(out()::println);
+    }
+
+    private int compareServers(NodeReplies first) {
+        NodeReplies nodes = first;
         for (int attempts = 1;
                 attempts < ATTEMPTS_MAX
                         && verdict(nodes) == Verdict.OPEN
                         && endpoints().isTimeLeft();
                 attempts++) {
-            NodeReplies later = NodeReplies.ask(endpoints().config(), true);
+            NodeReplies later = ask();
             // Keep the earlier replies if fewer nodes answered this time, as when the timeout was
             // nearly used up.
             nodes = later.replies().size() < nodes.replies().size() ? nodes : later;
@@ -49,14 +133,14 @@ final class ClusterDigestCommand extends ClusterCommand {
         Verdict verdict = verdict(nodes);
         if (nodes.replies().isEmpty()) {
             return CommandRunner.failed(
-                    Failure.nobodyAnswers(), spec.commandLine(), json(nodes, verdict));
+                    nodes.whyNoReply(), spec.commandLine(), json(nodes, verdict));
         }
         if (json()) {
             out().println(json(nodes, verdict));
         } else {
             print(nodes, verdict);
         }
-        return verdict == Verdict.EQUAL ? ExitCode.DONE : ExitCode.FAILED;
+        return verdict.exitCode();
     }
 
     private enum Verdict {
@@ -69,29 +153,37 @@ final class ClusterDigestCommand extends ClusterCommand {
         Verdict(String sentence) {
             this.sentence = sentence;
         }
+
+        int exitCode() {
+            return this == EQUAL ? ExitCode.DONE : ExitCode.FAILED;
+        }
     }
 
     private static Verdict verdict(NodeReplies nodes) {
         Map<Long, String> byPosition = new HashMap<>();
 
         for (StatusReply reply : nodes.replies().values()) {
-            String before = byPosition.put(reply.getDigestPosition(), hex(reply));
-            if (before != null && !before.equals(hex(reply))) {
+            String before = byPosition.put(reply.getDigestPosition(), hex(reply.getDigest()));
+            if (before != null && !before.equals(hex(reply.getDigest()))) {
                 return Verdict.DIFFERENT;
             }
         }
         return byPosition.size() == 1 && nodes.failures().isEmpty() ? Verdict.EQUAL : Verdict.OPEN;
     }
 
-    private static String hex(StatusReply reply) {
-        return HexFormat.of().formatHex(reply.getDigest().toByteArray());
+    private static String hex(ByteString digest) {
+        return HexFormat.of().formatHex(digest.toByteArray());
     }
 
     private void print(NodeReplies nodes, Verdict verdict) {
         Table table = new Table("node", "endpoint", "position", "digest");
         for (Map.Entry<String, StatusReply> node : nodes.replies().entrySet()) {
             StatusReply reply = node.getValue();
-            table.row(reply.getNode(), node.getKey(), reply.getDigestPosition(), shown(hex(reply)));
+            table.row(
+                    reply.getNode(),
+                    node.getKey(),
+                    reply.getDigestPosition(),
+                    shown(hex(reply.getDigest())));
         }
         nodes.failures().forEach((endpoint, why) -> table.row("?", endpoint, "-", why));
         table.print(out());
@@ -104,10 +196,21 @@ final class ClusterDigestCommand extends ClusterCommand {
                 : digits;
     }
 
-    private static Json json(NodeReplies nodes, Verdict verdict) {
+    private static Json json(Verdict verdict) {
+        return new Json().put("verdict", verdict.name().toLowerCase(Locale.ROOT));
+    }
+
+    private static Json json(StatusReply reply, MemberDigest member) {
         return new Json()
-                .put("verdict", verdict.name().toLowerCase(Locale.ROOT))
-                .put("nodes", nodes.toJson(ClusterDigestCommand::json));
+                .put("node", member.getNode())
+                .put("position", reply.getDigestPosition())
+                .put("digest", hex(member.getDigest()))
+                .put("verdict", member.getVerdict())
+                .put("detail", member.getDetail());
+    }
+
+    private static Json json(NodeReplies nodes, Verdict verdict) {
+        return json(verdict).put("nodes", nodes.toJson(ClusterDigestCommand::json));
     }
 
     private static Json json(String endpoint, StatusReply reply) {
@@ -115,6 +218,6 @@ final class ClusterDigestCommand extends ClusterCommand {
                 .put("node", reply.getNode())
                 .put("endpoint", endpoint)
                 .put("position", reply.getDigestPosition())
-                .put("digest", hex(reply));
+                .put("digest", hex(reply.getDigest()));
     }
 }

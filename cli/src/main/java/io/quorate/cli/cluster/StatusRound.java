@@ -36,6 +36,7 @@ final class StatusRound implements AutoCloseable {
 
     private final KvClientConfig config;
     private final boolean digest;
+    private boolean isRelayed = true;
     private final SharedTimeout time = new SharedTimeout();
     private final List<KvClient> clients = new ArrayList<>();
 
@@ -48,6 +49,12 @@ final class StatusRound implements AutoCloseable {
     StatusRound(KvClientConfig config, boolean digest) {
         this.config = config;
         this.digest = digest;
+    }
+
+    /** Leaves out the members that only another member's admin port could ask. */
+    StatusRound withoutRelays() {
+        isRelayed = false;
+        return this;
     }
 
     NodeReplies run() {
@@ -116,6 +123,7 @@ final class StatusRound implements AutoCloseable {
     private Set<String> uncalled() {
         Set<String> missing = known().missingMembers();
         missing.removeAll(outcomes.keySet());
+        missing.removeIf(route -> !isRelayed && NodeRoute.parse(route).behind().isPresent());
         return missing;
     }
 

@@ -77,7 +77,12 @@ public final class ApplicationService implements AutoCloseable {
 
     private static CompletionStage<StatusReply> ownStatus(
             GroupStatus status, StatusRequest request) {
-        return CompletableFuture.completedStage(status.status(request).build());
+        return request.getDigest()
+                ? status.replica()
+                        .admin()
+                        .digest()
+                        .thenApply(found -> DigestFields.with(status.status(request), found))
+                : CompletableFuture.completedStage(status.status(request).build());
     }
 
     /** The health of a group, as its leader sees it. */
