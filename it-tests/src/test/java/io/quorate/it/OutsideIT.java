@@ -29,6 +29,7 @@ class OutsideIT {
                     "engine",
                     "inventory",
                     "program",
+                    "seats",
                     "shards",
                     "store",
                     "transport");
