@@ -5,7 +5,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,21 +19,16 @@ final class ThrownExceptions {
     private static final int PLACES_MAX = 256;
     private static final int KEPT_MAX = 64;
 
+    /**
+     * When any state machine of this process last logged an exception, by its type and the line
+     * that threw it. So a frequent rejection does not hide a rare bug. Guarded by itself.
+     */
+    private static final Map<String, Long> LOGGED_NANOS = new LinkedHashMap<>();
+
     /** Identifies a command without holding on to its bytes. */
     private record Failure(int commandHash, String type) {}
 
-    private final LongSupplier nanoTime;
     private final Map<Failure, RuntimeException> latest = new LinkedHashMap<>();
-
-    /**
-     * When an exception was last logged, by its type and the line that threw it. So a frequent
-     * rejection does not hide a rare bug.
-     */
-    private final Map<String, Long> loggedNanos = new LinkedHashMap<>();
-
-    ThrownExceptions(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
-    }
 
     void onCommand(Decision decision, RuntimeException thrown) {
         synchronized (this) {
@@ -48,8 +42,8 @@ final class ThrownExceptions {
     /**
      * @param what the command or timer that has thrown
      */
-    void log(String what, RuntimeException thrown) {
-        if (isDue(thrown)) {
+    static void log(String what, RuntimeException thrown) {
+        if (isDue(thrown, System.nanoTime())) {
             LOG.log(
                     Level.WARNING,
                     what + " threw an exception; others from this line are not logged for a minute",
@@ -57,16 +51,16 @@ final class ThrownExceptions {
         }
     }
 
-    synchronized boolean isDue(RuntimeException thrown) {
-        StackTraceElement[] trace = thrown.getStackTrace();
-        String place = thrown.getClass().getName() + " " + firstOutsideJdk(trace);
-        long now = nanoTime.getAsLong();
-        Long last = loggedNanos.get(place);
-        if (last != null && now - last < LOG_INTERVAL_NANOS) {
-            return false;
+    static boolean isDue(RuntimeException thrown, long nowNanos) {
+        String place = thrown.getClass().getName() + " " + firstOutsideJdk(thrown.getStackTrace());
+        synchronized (LOGGED_NANOS) {
+            Long last = LOGGED_NANOS.get(place);
+            if (last != null && nowNanos - last < LOG_INTERVAL_NANOS) {
+                return false;
+            }
+            put(LOGGED_NANOS, place, nowNanos, PLACES_MAX);
+            return true;
         }
-        put(loggedNanos, place, now, PLACES_MAX);
-        return true;
     }
 
     private static String firstOutsideJdk(StackTraceElement[] trace) {

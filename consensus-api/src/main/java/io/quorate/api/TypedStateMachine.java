@@ -39,7 +39,7 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
     private final Codec<C> commands;
     private final Codec<R> results;
     private final StateLock lock = new StateLock();
-    private final ThrownExceptions thrown = new ThrownExceptions(System::nanoTime);
+    private final ThrownExceptions thrown = new ThrownExceptions();
     private volatile long lastApplied;
     private volatile @Nullable GroupContext context;
 
@@ -130,7 +130,7 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
             } catch (UncheckedIOException e) {
                 throw e;
             } catch (RuntimeException e) {
-                thrown.log("the timer '" + name + "'", e);
+                ThrownExceptions.log("the timer '" + name + "'", e);
             }
             isBroken = false;
         } finally {

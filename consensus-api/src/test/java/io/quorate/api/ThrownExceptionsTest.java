@@ -8,19 +8,19 @@ import org.junit.jupiter.api.Test;
 class ThrownExceptionsTest {
 
     private long nanos;
-    private final ThrownExceptions thrown = new ThrownExceptions(() -> nanos);
+    private final ThrownExceptions thrown = new ThrownExceptions();
 
     @Test
     void eachLineIsLoggedOnceAMinute() {
         RuntimeException rejection = new IllegalStateException("sold out");
         RuntimeException bug = new IllegalStateException("sold out");
 
-        assertThat(thrown.isDue(rejection)).isTrue();
+        assertThat(ThrownExceptions.isDue(rejection, nanos)).isTrue();
         nanos += TimeUnit.SECONDS.toNanos(59);
-        assertThat(thrown.isDue(rejection)).isFalse();
-        assertThat(thrown.isDue(bug)).isTrue();
+        assertThat(ThrownExceptions.isDue(rejection, nanos)).isFalse();
+        assertThat(ThrownExceptions.isDue(bug, nanos)).isTrue();
         nanos += TimeUnit.SECONDS.toNanos(1);
-        assertThat(thrown.isDue(rejection)).isTrue();
+        assertThat(ThrownExceptions.isDue(rejection, nanos)).isTrue();
     }
 
     @Test

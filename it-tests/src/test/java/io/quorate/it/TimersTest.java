@@ -86,7 +86,8 @@ class TimersTest {
     }
 
     @Test
-    void aGroupSleepsWithItsTimersAndWakesForThemWithoutItsLeader() throws IOException {
+    void aGroupSleepsWithItsTimersAndWakesForThemAfterARestartOrWithoutItsLeader()
+            throws IOException {
         try (NodeCluster cluster =
                 new NodeCluster(folder, 3, "inmemory", b -> b.balanceLeaders(false))) {
             for (int id = 1; id <= 3; id++) {
@@ -99,12 +100,17 @@ class TimersTest {
             cluster.awaitSleep();
             awaitEverywhere("a");
 
+            submit(cluster.replica(1, 7), 1, "hold r 1000");
+            List.of(1, 2, 3).forEach(cluster::stop);
+            List.of(1, 2, 3).forEach(id -> cluster.start(id).open(7, newHolds(id)));
+            awaitEverywhere("a", "r");
+
             submit(cluster.replica(1, 7), 1, "hold b 2500");
             cluster.awaitSleep();
             int leader = cluster.leader(7);
             cluster.replica(leader, 7).engine().close();
             holds.remove(leader);
-            awaitEverywhere("a", "b");
+            awaitEverywhere("a", "r", "b");
         }
     }
 }

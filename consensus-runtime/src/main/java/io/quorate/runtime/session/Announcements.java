@@ -24,22 +24,21 @@ final class Announcements {
 
     private final NodeId self;
     private final int ownVersion;
-    private final long ownKeyBytes;
+    private final LongSupplier ownKeyBytes;
     private final LongSupplier nanoTime;
     private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
-    private volatile long keyBytesMin;
+    private volatile long peersKeyBytes = Long.MAX_VALUE;
 
-    Announcements(NodeId self, int ownVersion, long ownKeyBytes, LongSupplier nanoTime) {
+    Announcements(NodeId self, int ownVersion, LongSupplier ownKeyBytes, LongSupplier nanoTime) {
         this.self = self;
         this.ownVersion = ownVersion;
         this.ownKeyBytes = ownKeyBytes;
         this.nanoTime = nanoTime;
-        this.keyBytesMin = ownKeyBytes;
     }
 
     void writeOwn(DataOutputStream out) throws IOException {
         out.writeInt(ownVersion);
-        out.writeLong(ownKeyBytes);
+        out.writeLong(ownKeyBytes.getAsLong());
     }
 
     synchronized void read(NodeId peer, ByteBuffer in) {
@@ -59,12 +58,13 @@ final class Announcements {
     }
 
     private void updateKeyBytes() {
-        keyBytesMin = heard.values().stream().map(Heard::keyBytes).reduce(ownKeyBytes, Math::min);
+        peersKeyBytes =
+                heard.values().stream().map(Heard::keyBytes).reduce(Long.MAX_VALUE, Math::min);
     }
 
     /** The heap that each known member can spare for idempotency keys. */
     long keyBytesMin() {
-        return keyBytesMin;
+        return Math.min(peersKeyBytes, ownKeyBytes.getAsLong());
     }
 
     /** A node's version, if it is this node, or was heard within the given time. */

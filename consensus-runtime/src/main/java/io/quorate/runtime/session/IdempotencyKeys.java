@@ -27,6 +27,7 @@ final class IdempotencyKeys {
     private static final int DEFAULT_COUNT_MIN = 1_000_000;
 
     private final SessionRows rows;
+    private final KeyHeap heap = new KeyHeap();
     private KeyIndex byName = new KeyIndex();
     private PriorityQueue<byte[]> byDeadline = new PriorityQueue<>(UsedKey::compare);
 
@@ -40,9 +41,8 @@ final class IdempotencyKeys {
         this.rows = rows;
     }
 
-    /** The heap that this process can spare for the keys of a group. */
-    static long spareBytes() {
-        return Runtime.getRuntime().maxMemory() / 4;
+    KeyHeap heap() {
+        return heap;
     }
 
     /**
@@ -64,13 +64,19 @@ final class IdempotencyKeys {
         byDeadline = new PriorityQueue<>(UsedKey::compare);
         replaced.clear();
         packedBytes = 0;
+        account(0);
     }
 
     void load(byte[] packed) {
         byName.add(packed);
         byDeadline.add(packed);
-        packedBytes += packed.length;
-        bytesPerKey = OVERHEAD_BYTES + (int) (packedBytes / size());
+        account(packed.length);
+    }
+
+    private void account(int addedBytes) {
+        packedBytes += addedBytes;
+        bytesPerKey = OVERHEAD_BYTES + (int) (packedBytes / Math.max(1, size()));
+        heap.set(packedBytes + (long) size() * OVERHEAD_BYTES);
     }
 
     private int size() {
@@ -128,7 +134,7 @@ final class IdempotencyKeys {
     private void forget(byte[] packed) {
         Bytes name = UsedKey.nameOf(packed);
         byName.remove(name);
-        packedBytes -= packed.length;
+        account(-packed.length);
         rows.deleteKey(name);
     }
 

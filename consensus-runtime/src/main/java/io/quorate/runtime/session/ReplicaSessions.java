@@ -95,7 +95,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         new Announcements(
                                 context.self(),
                                 version.number(),
-                                IdempotencyKeys.spareBytes(),
+                                deduplicator.keys().heap()::spareBytes,
                                 lanes::nanoTime),
                         deduplicator::timeMillis,
                         lacksRows,
@@ -317,6 +317,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             link.close();
             refuseAll(new ConsensusError.Closed());
         }
+        deduplicator.keys().heap().set(0);
         lanes.close();
     }
 }

@@ -10,11 +10,14 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,6 +29,10 @@ final class VersionCheck {
     /** How long a silent member is waited for, since it may be starting. */
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** A check that is under way, and the number of commands that wait for it. */
+    private record Shared(CompletableFuture<Boolean> result, AtomicInteger commands) {}
+
+    private final Map<Integer, Shared> byVersion = new ConcurrentHashMap<>();
     private final ConsensusEngine engine;
     private final ReplicatedContext context;
     private final PeerClocks clocks;
@@ -61,6 +68,27 @@ final class VersionCheck {
 
     /** Completes when a command may require the version, or with a {@link ConsensusException}. */
     CompletionStage<?> await(int version) {
+        Shared fresh = new Shared(new CompletableFuture<>(), new AtomicInteger());
+        Shared running = byVersion.putIfAbsent(version, fresh);
+        if (running != null) {
+            return running.commands.incrementAndGet() < waits.countMax()
+                    ? running.result
+                    : CompletableFuture.failedStage(waits.overloaded());
+        }
+        run(version)
+                .whenComplete(
+                        (allowed, failure) -> {
+                            byVersion.remove(version);
+                            if (failure == null) {
+                                fresh.result.complete(allowed);
+                            } else {
+                                fresh.result.completeExceptionally(failure);
+                            }
+                        });
+        return fresh.result;
+    }
+
+    private CompletionStage<Boolean> run(int version) {
         return reads.read(ReadMode.LINEARIZABLE)
                 .thenCompose(
                         read ->

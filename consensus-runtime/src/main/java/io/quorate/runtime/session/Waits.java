@@ -39,6 +39,15 @@ final class Waits {
         this.alarm = new Alarm(lanes, this::checkAll);
     }
 
+    int countMax() {
+        return countMax;
+    }
+
+    ConsensusException overloaded() {
+        return new ConsensusError.Overloaded("the number of waiting commands", countMax)
+                .asException();
+    }
+
     /** Completes with the first result of {@code check}, or with a {@link ConsensusException}. */
     <T> CompletableFuture<T> until(Check<T> check) {
         Wait<T> wait = new Wait<>(check, lanes.nanoTime(), new CompletableFuture<>());
@@ -67,8 +76,7 @@ final class Waits {
     private synchronized void postpone(Wait<?> wait) {
         checkRunning();
         if (waiting.size() >= countMax) {
-            throw new ConsensusError.Overloaded("the number of waiting commands", countMax)
-                    .asException();
+            throw overloaded();
         }
         waiting.add(wait);
         alarm.ringWithin(PAUSE_NANOS);

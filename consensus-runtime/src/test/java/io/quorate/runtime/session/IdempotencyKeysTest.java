@@ -67,8 +67,21 @@ class IdempotencyKeysTest {
     }
 
     @Test
+    void theGroupsOfAProcessShareOnePartOfItsHeap() {
+        long alone = keys.heap().spareBytes();
+        IdempotencyKeys others = new IdempotencyKeys(new SessionRows(false));
+
+        others.load(new UsedKey(Bytes.utf8("k"), 1, 0, Bytes.wrap(new byte[1 << 20])).pack());
+        assertThat(others.heap().spareBytes()).isEqualTo(alone);
+        assertThat(keys.heap().spareBytes()).isEqualTo(alone - (1 << 20));
+
+        others.expire(2);
+        assertThat(keys.heap().spareBytes()).isEqualTo(alone);
+    }
+
+    @Test
     void besideAnOlderBuildOnlyAChosenLimitExceedsAMillion() {
-        Announcements heard = new Announcements(NodeId.of(1), 0, Long.MAX_VALUE, () -> 0);
+        Announcements heard = new Announcements(NodeId.of(1), 0, () -> Long.MAX_VALUE, () -> 0);
         heard.read(NodeId.of(2), ByteBuffer.allocate(0));
         SubmitLimits chosen = SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 3_000_000);
 

@@ -66,7 +66,7 @@ class PeerClocksTest {
                             context,
                             null,
                             new ClockReadings(this::wallMillis, this::nanoTime),
-                            new Announcements(this.id, 0, 0, this::nanoTime),
+                            new Announcements(this.id, 0, () -> 0, this::nanoTime),
                             () -> groupMillis,
                             false,
                             () -> false);
