@@ -38,6 +38,40 @@ class SubmitSimulationTest {
     }
 
     @Test
+    void timersFireOnceAndNotEarly() {
+        int fired = 0;
+        for (long seed = 1; seed <= WORLDS / 5; seed++) {
+            TimerWorlds.Run run = TimerWorlds.run(seed);
+            assertThat(run.failure()).as("seed " + seed).isEmpty();
+            fired += run.fired();
+        }
+        assertThat(fired).isGreaterThan(3 * WORLDS);
+    }
+
+    static Stream<PlantedMistake> mistakesWithTimers() {
+        return Stream.of(
+                new PlantedMistake(
+                        "a snapshot forgets the timers",
+                        "ReplicatedContext",
+                        "timers.copy();",
+                        "List.of();"),
+                new PlantedMistake(
+                        "a state on disk keeps a timer that has fired",
+                        "TimerTable",
+                        "rows.deleteTimer(name);",
+                        ""));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakesWithTimers")
+    void aPlantedMistakeWithTimersIsFound(PlantedMistake mistake) throws Exception {
+        assertThat(
+                        MistakenClasses.with(mistake, SOURCES, directory)
+                                .firstFailure(TimerWorlds.class, WORLDS_FOR_A_MISTAKE))
+                .isPresent();
+    }
+
+    @Test
     void aWorldDependsOnItsSeedAlone() {
         assertThat(SubmitWorlds.run(2).report().hash())
                 .isEqualTo(SubmitWorlds.run(2).report().hash());

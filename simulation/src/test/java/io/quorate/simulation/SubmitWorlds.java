@@ -30,8 +30,8 @@ import java.util.stream.LongStream;
 public final class SubmitWorlds {
 
     /** A hash of all commands, in their order. */
-    static final class Chain extends TypedStateMachine<Long, Long> {
-        private long hash;
+    static class Chain extends TypedStateMachine<Long, Long> {
+        long hash;
 
         Chain() {
             super(Codec.LONG, Codec.LONG);
@@ -55,9 +55,9 @@ public final class SubmitWorlds {
     }
 
     /** The same, storing the rows of sessions itself. */
-    static final class DurableChain implements DurableStateMachine {
+    static class DurableChain implements DurableStateMachine {
         private final Map<Bytes, Bytes> rows = new TreeMap<>();
-        private long hash;
+        long hash;
         private long position;
 
         @Override
@@ -141,6 +141,12 @@ public final class SubmitWorlds {
                 .findFirst();
     }
 
+    static Simulation<?> simulation(long seed, SimRandom random) {
+        return random.chance(0.25)
+                ? EngineChangeWorlds.of(seed, EngineChangeWorlds.changes(seed))
+                : EngineChangeWorlds.first(seed).simulation(seed, SimRequest.ANY);
+    }
+
     static Run run(long seed) {
         SimRandom random = new SimRandom(seed).split("kind");
         StateMachineCheck<?> check =
@@ -150,10 +156,7 @@ public final class SubmitWorlds {
                                         DurableChain::new,
                                         drawn -> Codec.LONG.encode(drawn.nextLong()))
                                 .comparing(chain -> chain.hash);
-        Simulation<?> simulation =
-                random.chance(0.25)
-                        ? EngineChangeWorlds.of(seed, EngineChangeWorlds.changes(seed))
-                        : EngineChangeWorlds.first(seed).simulation(seed, SimRequest.ANY);
+        Simulation<?> simulation = simulation(seed, random);
         try (SubmitWorld world = check.world(seed)) {
             return new Run(simulation.running(() -> world).run(seed), world.results());
         }

@@ -112,7 +112,8 @@ final class ReadRetries {
         due.forEach(Runnable::run);
     }
 
-    private boolean isTemporary(ConsensusError error) {
+    /** Whether a read that meets this error is retried until its deadline. */
+    boolean isTemporary(ConsensusError error) {
         return engine.capabilities().contains(Capability.FAIL_OVER)
                 && (error instanceof ConsensusError.NotLeader
                         || error instanceof ConsensusError.NoQuorum

@@ -3,7 +3,6 @@ package io.quorate.runtime.session;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -72,12 +71,7 @@ final class Stamper {
 
     /** The outcome of a command whose wait has failed. */
     static ProposalResult refusalOf(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof ConsensusException known) {
-                return new ProposalResult.Refused(known.error());
-            }
-        }
-        return new ProposalResult.Refused(new ConsensusError.InvariantBroken(failure.toString()));
+        return new ProposalResult.Refused(Waits.failureOf(failure).error());
     }
 
     /** The commands as they are to be proposed; empty if they must wait. */

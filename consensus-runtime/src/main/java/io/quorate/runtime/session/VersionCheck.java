@@ -75,7 +75,8 @@ final class VersionCheck {
                     ? running.result
                     : CompletableFuture.failedStage(waits.overloaded());
         }
-        run(version)
+        reads.read(ReadMode.LINEARIZABLE)
+                .thenCompose(read -> afterRead(version, read))
                 .whenComplete(
                         (allowed, failure) -> {
                             byVersion.remove(version);
@@ -88,16 +89,19 @@ final class VersionCheck {
         return fresh.result;
     }
 
-    private CompletionStage<Boolean> run(int version) {
-        return reads.read(ReadMode.LINEARIZABLE)
-                .thenCompose(
-                        read ->
-                                read instanceof ReadResult.Refused refused
-                                                && !(refused.error()
-                                                        instanceof ConsensusError.Unsupported)
-                                        ? CompletableFuture.failedStage(
-                                                refused.error().asException())
-                                        : waits.until(waited -> check(version, waited)));
+    private CompletionStage<Boolean> afterRead(int version, ReadResult read) {
+        if (read instanceof ReadResult.Refused refused
+                && !(refused.error() instanceof ConsensusError.Unsupported)) {
+            throw reads.isTemporary(refused.error())
+                    ? timedOut(refused.error().message())
+                    : refused.error().asException();
+        }
+        return waits.until(waited -> check(version, waited));
+    }
+
+    private ConsensusException timedOut(String reason) {
+        return new ConsensusException(
+                new ConsensusError.Timeout(timeout), new IllegalStateException(reason));
     }
 
     /** Asks the members again, since the table does not show a rollback at once. */
@@ -127,9 +131,7 @@ final class VersionCheck {
             return Optional.of(true);
         }
         if (waitedNanos >= timeout.toNanos()) {
-            throw new ConsensusException(
-                    new ConsensusError.Timeout(timeout),
-                    new IllegalStateException("the leader has not recorded the members' versions"));
+            throw timedOut("the leader has not recorded the members' versions");
         }
         return Optional.empty();
     }

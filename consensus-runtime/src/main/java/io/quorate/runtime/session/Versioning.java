@@ -117,7 +117,7 @@ final class Versioning implements ReplicatedContext.Listener {
                             if (failure == null) {
                                 submitter.submit(submission);
                             } else {
-                                submission.result().completeExceptionally(failure);
+                                submission.result().completeExceptionally(Waits.failureOf(failure));
                             }
                         });
         return submission.result();

@@ -48,6 +48,17 @@ final class Waits {
                 .asException();
     }
 
+    /** The failure of a wait, without what dependent stages have wrapped around it. */
+    static ConsensusException failureOf(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConsensusException known) {
+                return known;
+            }
+        }
+        return new ConsensusException(
+                new ConsensusError.InvariantBroken(failure.toString()), failure);
+    }
+
     /** Completes with the first result of {@code check}, or with a {@link ConsensusException}. */
     <T> CompletableFuture<T> until(Check<T> check) {
         Wait<T> wait = new Wait<>(check, lanes.nanoTime(), new CompletableFuture<>());
