@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,13 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
         see(core.configurations().current());
         core.leadership().ifPresent(leading -> see(leading.configuration()));
         witness.takeWritten().forEach(item -> history(item.slot()).written(item, node));
-        witness.takeDurable().forEach(item -> durable(item, node, core));
         Seen seen = nodes.computeIfAbsent(node, any -> new Seen());
+        // A node that has lost its disk may accept a late message below its forgotten promise.
+        // That chooses nothing, since its peers refuse its answers.
+        List<Item> durable = witness.takeDurable();
+        if (core.acceptor().promised() >= seen.bound) {
+            durable.forEach(item -> durable(item, node, core));
+        }
         checkPromises(node, core, witness, seen);
         long from = seen.core != witnessed ? 0 : core.learner().decided() - 2;
         seen.core = witnessed;
