@@ -12,26 +12,35 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Redis commands behave like their model under all faults, and the model finds mistakes. */
 class RespWorldsTest {
 
-    private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 15);
+    private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 16);
 
     /** The search for a mistake ends with the first world that shows it. */
-    private static final int WORLDS_FOR_A_MISTAKE = 300;
+    private static final int WORLDS_FOR_A_MISTAKE = Integer.getInteger("dbg", 300);
 
-    private static final List<String> RELOADED =
-            List.of("io.quorate.kv.", "io.quorate.testkit.kv.", "io.quorate.simulation.");
+    private static final List<String> ABOVE_THE_SERVER =
+            List.of(
+                    "io.quorate.kv.resp.",
+                    "io.quorate.kv.protocol.batch.",
+                    "io.quorate.simulation.");
+    private static final List<String> ABOVE_THE_STATE =
+            List.of(
+                    "io.quorate.kv.",
+                    "io.quorate.admin.",
+                    "io.quorate.server.",
+                    "io.quorate.simulation.");
 
     private static final String RESP = "kv-resp/src/main/java/io/quorate/kv/resp/";
+    private static final String CALLS = "kv-protocol/src/main/java/io/quorate/kv/protocol/batch/";
     private static final String STATE = "kv-storage-api/src/main/java/io/quorate/kv/state/";
 
-    private static final List<PlantedMistake> MISTAKES =
+    private static final List<PlantedMistake> IN_THE_PROGRAM =
             List.of(
                     in(RESP + "data/Tree", "a merged page keeps its old count")
                             .was("parent.setCount(cell, left.total());")
@@ -88,6 +97,23 @@ class RespWorldsTest {
                             .is("if (false) {"),
                     in(RESP + "program/IsolatedUnits", "a refused transaction is not undone")
                             .was("context.discardChanges();")
+                            .is(""));
+
+    private static final List<PlantedMistake> AROUND_THE_PROGRAM =
+            List.of(
+                    in(RESP + "batch/Pipeline", "a pipeline is in two batches at once")
+                            .was("!scheduled && !jobs.isEmpty()")
+                            .is("!jobs.isEmpty()"),
+                    in(CALLS + "ProgramCalls", "each attempt of a batch has a new sequence number")
+                            .was("if (request == null) {")
+                            .is("if (true) {"),
+                    in(RESP + "blocking/Waiters", "an element is lost with a client that has left")
+                            .was("returns.undo(waiter, result.replies().get(0));")
+                            .is(""),
+                    in(
+                                    RESP + "subscriber/Subscriptions",
+                                    "messages stay in the queue of a subscriber")
+                            .was("reached.add(subscriber);")
                             .is(""),
                     in(STATE + "ProgramEvents", "a batch's events come in reverse order")
                             .was("pending.add(new Emitted(")
@@ -98,19 +124,14 @@ class RespWorldsTest {
 
     @TempDir Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"raft", "paxos"})
-    void allRepliesEventsAndPagesAreThoseOfTheModel(String engine) {
+    @Test
+    void allRepliesEventsAndPagesAreThoseOfTheModel() {
         List<RespWorlds.Report> reports =
-                LongStream.rangeClosed(1, WORLDS)
-                        .parallel()
-                        .mapToObj(seed -> RespWorlds.run(engine, seed))
-                        .toList();
+                LongStream.rangeClosed(1, WORLDS).parallel().mapToObj(RespWorlds::run).toList();
         SimStats stats = new SimStats();
         reports.forEach(report -> stats.add(report.stats()));
         long commands = reports.stream().mapToLong(RespWorlds.Report::commands).sum();
-        System.out.println(
-                engine + ": " + commands + " replies were compared in " + WORLDS + " worlds");
+        System.out.println(commands + " replies were compared in " + WORLDS + " worlds");
 
         assertThat(reports.stream().flatMap(report -> report.failure().stream())).isEmpty();
         assertThat(commands).isGreaterThan(WORLDS * 100L);
@@ -121,25 +142,40 @@ class RespWorldsTest {
                                 Metric.PARTITIONS,
                                 Metric.SNAPSHOTS_INSTALLED))
                 .allMatch(metric -> stats.get(metric) > 0);
+        assertThat(reports.stream().flatMap(report -> report.seen().stream()))
+                .contains(
+                        "a message",
+                        "a pop with an element",
+                        "a pop without an element",
+                        "a read outside the log",
+                        "a retry",
+                        "an element that was put back");
+        assertThat(firstWithDeepTree(reports))
+                .hasValueSatisfying(report -> assertThat(report.failure()).isEmpty());
     }
 
-    /** About one world in twenty ends with so deep a tree, so this test searches for one. */
-    @ParameterizedTest
-    @ValueSource(strings = {"raft", "paxos"})
-    void aTreeOfThreeLevelsIsThatOfTheModel(String engine) {
-        Optional<RespWorlds.Report> first =
-                LongStream.rangeClosed(1, WORLDS_FOR_A_MISTAKE)
-                        .mapToObj(seed -> RespWorlds.run(engine, seed))
-                        .filter(report -> report.levels() >= 3 || report.failure().isPresent())
-                        .findFirst();
+    /** Few worlds end with a tree of three levels, so this may have to search further ones. */
+    private static Optional<RespWorlds.Report> firstWithDeepTree(List<RespWorlds.Report> known) {
+        return LongStream.rangeClosed(1, WORLDS_FOR_A_MISTAKE)
+                .mapToObj(
+                        seed ->
+                                seed <= known.size()
+                                        ? known.get((int) seed - 1)
+                                        : RespWorlds.run(seed))
+                .filter(report -> report.levels() >= 3 || report.failure().isPresent())
+                .findFirst();
+    }
 
-        assertThat(first).hasValueSatisfying(report -> assertThat(report.failure()).isEmpty());
+    @Test
+    void worldDependsOnItsSeedAlone() {
+        assertThat(RespWorlds.run(5).hash()).isEqualTo(RespWorlds.run(5).hash());
     }
 
     @Test
     void plantedMistakesAreFound() {
         assertThat(
-                        MISTAKES.parallelStream()
+                        Stream.concat(IN_THE_PROGRAM.stream(), AROUND_THE_PROGRAM.stream())
+                                .parallel()
                                 .filter(mistake -> !isFound(mistake))
                                 .map(PlantedMistake::name)
                                 .toList())
@@ -153,8 +189,14 @@ class RespWorldsTest {
                                     mistake,
                                     Path.of(".."),
                                     Files.createTempDirectory(directory, "mistake"),
-                                    RELOADED)
-                            .firstFailure(RespWorlds.class, WORLDS_FOR_A_MISTAKE);
+                                    mistake.file().startsWith(STATE)
+                                            ? ABOVE_THE_STATE
+                                            : ABOVE_THE_SERVER)
+                            .firstFailure(
+                                    IN_THE_PROGRAM.contains(mistake)
+                                            ? RespWorlds.OfOneNode.class
+                                            : RespWorlds.class,
+                                    WORLDS_FOR_A_MISTAKE);
             System.out.println(mistake.name() + ": " + found.orElse("NOT FOUND"));
             return found.isPresent();
         } catch (IOException | ReflectiveOperationException e) {

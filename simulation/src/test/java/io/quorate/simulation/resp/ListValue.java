@@ -16,7 +16,9 @@ final class ListValue implements Value {
                             "lpop KEY COUNT",
                             "rpop KEY",
                             "blpop KEY OTHER 0",
+                            "brpop KEY OTHER 0",
                             "lmove KEY OTHER right left",
+                            "blmove KEY OTHER right left 0",
                             "linsert KEY before OLD VALUE",
                             "linsert KEY after OLD VALUE",
                             "lset KEY INDEX VALUE",
@@ -45,16 +47,9 @@ final class ListValue implements Value {
                 yield list.size();
             }
             case "lpop" -> popFirst(model, command.key(), command.number(2));
-            case "rpop" ->
-                    model.changedIf(exists(), name, command.key())
-                            ? list.remove(list.size() - 1)
-                            : null;
-            case "blpop" -> {
-                String key = command.at(exists() ? 1 : 2);
-                List<String> popped = open(model, key).popFirst(model, key, 1);
-                yield popped == null ? null : List.of(key, popped.get(0));
-            }
-            case "lmove" -> exists() ? move(model, command) : null;
+            case "rpop" -> pop(model, name, command.key());
+            case "blpop", "brpop" -> popOfAny(model, command);
+            case "lmove", "blmove" -> exists() ? move(model, command) : null;
             case "linsert" -> exists() ? insert(model, command) : 0;
             case "lset" -> set(model, command);
             case "lrem" ->
@@ -66,6 +61,22 @@ final class ListValue implements Value {
             case "lrange" -> List.copyOf(command.slice(list, 2));
             default -> throw new IllegalArgumentException(name);
         };
+    }
+
+    private String pop(Model model, String name, String key) {
+        return model.changedIf(exists(), name, key)
+                ? list.remove(name.equals("lpop") ? 0 : list.size() - 1)
+                : null;
+    }
+
+    private static List<String> popOfAny(Model model, Command command) {
+        for (String key : command.words().subList(1, command.words().size() - 1)) {
+            String element = open(model, key).pop(model, command.name().substring(1), key);
+            if (element != null) {
+                return List.of(key, element);
+            }
+        }
+        return null;
     }
 
     private List<String> popFirst(Model model, String key, long count) {

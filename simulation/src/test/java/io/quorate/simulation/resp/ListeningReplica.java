@@ -2,13 +2,10 @@ package io.quorate.simulation.resp;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
-import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvStore;
-import io.quorate.kv.KvStoreContext;
-import io.quorate.kv.MemoryKvStoreProvider;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.program.Programs;
@@ -17,9 +14,9 @@ import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.simulation.server.SimulatedServer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,7 +25,6 @@ import java.util.List;
 /** The real state machine of one node, which reports the events that a front end would get. */
 final class ListeningReplica implements StateMachine, ProgramListener {
 
-    private static final MemoryKvStoreProvider MEMORY = new MemoryKvStoreProvider();
     private static final KeptWindow WINDOW = new KeptWindow(20, 1 << 16);
 
     /** Receives the events of each command that the node applies. */
@@ -38,10 +34,7 @@ final class ListeningReplica implements StateMachine, ProgramListener {
 
     private record Heard(long position, Event event) {}
 
-    private final KvStore data =
-            MEMORY.open(
-                    new KvStoreContext(
-                            Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(MEMORY)));
+    private final KvStore data = SimulatedServer.emptyStore();
     private final VersionedStore store;
     private final StateMachine machine;
     private final Audience audience;

@@ -37,6 +37,15 @@ final class Replies {
         return new Replies(Text.of(reply)).next();
     }
 
+    static List<Object> parseAll(Bytes replies) {
+        Replies reader = new Replies(Text.of(replies));
+        List<Object> all = new ArrayList<>();
+        while (reader.at < reader.text.length()) {
+            all.add(reader.next());
+        }
+        return all;
+    }
+
     private Object next() {
         char type = text.charAt(at);
         int end = text.indexOf("\r\n", at);

@@ -1,57 +1,88 @@
 package io.quorate.simulation.resp;
 
-import io.quorate.api.Providers;
+import io.quorate.simulation.EngineChangeWorlds;
+import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.SimReport;
-import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.SimStats;
-import io.quorate.testkit.sim.SimulatedEngine;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/** Worlds that run the Redis commands against a model, under all faults. */
+/** Worlds in which Redis clients use all nodes, under all faults, of each engine in turn. */
 public final class RespWorlds {
+    private static final SimOptions OPTIONS = SimOptions.DEFAULT.withOperationsPerSecond(4);
 
     /** The simulator takes a snapshot after each batch, so a world with a huge value is short. */
-    private static final SimRequest SHORT = new SimRequest(3, null, Duration.ofSeconds(2));
+    private static final SimOptions SHORT = OPTIONS.withTurmoil(Duration.ofSeconds(2));
 
     /**
      * What has happened in a world.
      *
+     * @param seen the rare things among it
      * @param commands the number of replies that were compared with the model
      * @param levels the depth of the deepest tree at the end
+     * @param hash of the world's trace
      */
-    public record Report(Optional<String> failure, SimStats stats, long commands, int levels) {}
+    public record Report(
+            Optional<String> failure,
+            SimStats stats,
+            Set<String> seen,
+            long commands,
+            int levels,
+            long hash) {}
 
     private RespWorlds() {}
 
-    public static Report run(String engine, long seed) {
-        RespApplication application = new RespApplication(seed);
+    /** Runs a world of three nodes. */
+    public static Report run(long seed) {
+        return run(seed, 3);
+    }
+
+    private static Report run(long seed, int nodes) {
+        Set<String> seen = new TreeSet<>();
+        RespWorld world = new RespWorld(seed, seen);
         SimReport report =
-                Providers.load("engine", ServiceLoader.load(SimulatedEngine.class))
-                        .named(engine)
-                        .simulation(seed, Requests.hasHugeValue(seed) ? SHORT : SimRequest.ANY)
-                        .running(() -> application)
+                EngineChangeWorlds.ofServers(seed)
+                        .withOptions(
+                                (Requests.hasHugeValue(seed) ? SHORT : OPTIONS)
+                                        .withNodes(nodes, nodes))
+                        .running(() -> world)
                         .run(seed);
         Optional<String> failure = report.failure();
         int levels = 0;
         try {
-            levels = failure.isEmpty() ? application.finish() : 0;
+            levels = failure.isEmpty() ? world.finish() : 0;
         } catch (Mismatch e) {
             failure = Optional.of("at the end: " + e.getMessage());
         }
         return new Report(
-                failure.map(rule -> engine + ", seed " + seed + ": " + rule),
+                failure.map(rule -> "seed " + seed + ": " + rule),
                 report.stats(),
-                application.checkedCommands(),
-                levels);
+                seen,
+                world.units.checkedCommands(),
+                levels,
+                report.hash());
     }
 
-    /** Runs worlds of each engine in turn until one breaks a rule, and says which. */
+    /** Runs worlds until one breaks a rule, and says which. */
     public static Optional<String> firstFailure(int worlds) {
+        return firstFailure(worlds, 3);
+    }
+
+    /** The worlds of a single node. They are quicker, and suffice for mistakes in the program. */
+    public static final class OfOneNode {
+        private OfOneNode() {}
+
+        public static Optional<String> firstFailure(int worlds) {
+            return RespWorlds.firstFailure(worlds, 1);
+        }
+    }
+
+    private static Optional<String> firstFailure(int worlds, int nodes) {
         return LongStream.rangeClosed(1, worlds)
-                .mapToObj(seed -> run(seed % 2 == 0 ? "raft" : "paxos", seed).failure())
+                .mapToObj(seed -> run(seed, nodes).failure())
                 .flatMap(Optional::stream)
                 .findFirst();
     }

@@ -18,10 +18,12 @@ final class SortedSetValue implements Value {
                             "zadd KEY * SIGNED NEW",
                             "zadd KEY * SIGNED NEW",
                             "zadd KEY * SIGNED OLD",
+                            "zadd KEY nx SIGNED OLD",
                             "zincrby KEY COUNT OLD",
                             "zrem KEY * OLD",
                             "zpopmin KEY COUNT",
                             "zpopmax KEY COUNT",
+                            "bzpopmin KEY 0",
                             "zremrangebyrank KEY INDEX INDEX",
                             "zremrangebyscore KEY COUNT COUNT",
                             "zunionstore ANY 2 KEY OTHER aggregate max",
@@ -71,6 +73,7 @@ final class SortedSetValue implements Value {
             case "zrem" -> remove(model, command, command.from(2));
             case "zpopmin" -> pop(model, command, ascending());
             case "zpopmax" -> pop(model, command, descending());
+            case "bzpopmin" -> exists() ? popLowest(model, command.key()) : null;
             case "zremrangebyrank" -> remove(model, command, command.slice(ascending(), 2));
             case "zremrangebyscore" -> remove(model, command, withinScores(command));
             case "zscore" -> Objects.toString(scores.get(command.at(2)), null);
@@ -88,7 +91,11 @@ final class SortedSetValue implements Value {
     private int add(Model model, Command command) {
         int before = scores.size();
         boolean hasChanged = false;
-        for (int i = 2; i < command.words().size(); i += 2) {
+        boolean onlyNew = command.at(2).equals("nx");
+        for (int i = onlyNew ? 3 : 2; i < command.words().size(); i += 2) {
+            if (onlyNew && scores.containsKey(command.at(i + 1))) {
+                continue;
+            }
             Long old = scores.put(command.at(i + 1), command.number(i));
             hasChanged |= old == null || old != command.number(i);
         }
@@ -107,6 +114,11 @@ final class SortedSetValue implements Value {
         List<String> reply = withScores(members);
         remove(model, command, members);
         return reply;
+    }
+
+    private List<String> popLowest(Model model, String key) {
+        List<String> popped = pop(model, Command.of("zpopmin", key, "1"), ascending());
+        return List.of(key, popped.get(0), popped.get(1));
     }
 
     private static Integer rank(List<String> ordered, String member) {

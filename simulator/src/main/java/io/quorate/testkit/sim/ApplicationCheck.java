@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 
 /**
  * Compares the replicas of a {@link SimApplication} with a reference state machine, which applies
@@ -30,6 +31,12 @@ final class ApplicationCheck {
     record Image(long position, Bytes bytes) {
         static final Image NONE = new Image(0, Bytes.EMPTY);
 
+        long checksum() {
+            CRC32C crc = new CRC32C();
+            crc.update(bytes.asByteBuffer());
+            return crc.getValue();
+        }
+
         void writeTo(DataOutputStream out) throws IOException {
             out.writeLong(position);
             out.writeInt(bytes.size());
@@ -41,7 +48,7 @@ final class ApplicationCheck {
         }
     }
 
-    private record Expected(Bytes result, long stateDigest) {}
+    private record Expected(Bytes result, long stateChecksum) {}
 
     private final World world;
     private final SimApplication application;
@@ -131,7 +138,7 @@ final class ApplicationCheck {
                 require(
                         i + 1 < decisions.size()
                                 || !application.hasCanonicalSnapshots()
-                                || expected.stateDigest() == Oracle.digest(image.bytes()),
+                                || expected.stateChecksum() == image.checksum(),
                         "state",
                         decision);
             }
@@ -154,7 +161,7 @@ final class ApplicationCheck {
     private Expected expect(Decision decision) {
         Bytes result = reference.apply(List.of(decision)).get(0);
         application.decided(decision.command(), result).ifPresent(world::fail);
-        return new Expected(result, Oracle.digest(imageOf(reference).bytes()));
+        return new Expected(result, imageOf(reference).checksum());
     }
 
     private static Decision withoutNumber(Decision decision) {
