@@ -11,6 +11,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Storage;
+import io.quorate.runtime.group.Group;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
@@ -49,7 +50,7 @@ final class NodeProcess extends ComputerProcess {
     private boolean hasRefused;
     private boolean wasAdmitted;
 
-    private record Parts(Storage storage, HistoryGate gate, ConsensusEngine engine) {}
+    private record Parts(Storage storage, HistoryGate gate, Group group) {}
 
     NodeProcess(PeopleWorld world, Node node, Boot boot) {
         super(world.fleet(), node, boot.serial(), node.config().members());
@@ -88,7 +89,7 @@ final class NodeProcess extends ComputerProcess {
     }
 
     ConsensusEngine engine() {
-        return Objects.requireNonNull(parts).engine();
+        return Objects.requireNonNull(parts).group().engine();
     }
 
     HistoryGate gate() {
@@ -139,12 +140,13 @@ final class NodeProcess extends ComputerProcess {
         if (wasEmpty && !store.isEmpty()) {
             folder.beginOwnLineage();
         }
-        ConsensusEngine engine = software.engine(this, config, gate, storage);
+        Group group = software.group(this, config, gate, storage);
+        ConsensusEngine engine = group.engine();
         engine.addListener(this::onEvent);
-        engine.start();
-        gate.guard(() -> engine.status().membership(), engine::stopFor);
+        group.start();
+        gate.guard(() -> engine.status().membership(), group::stopFor);
         gate.start();
-        parts = new Parts(storage, gate, engine);
+        parts = new Parts(storage, gate, group);
         hasHistory = gate.status().id().isPresent();
         if (world.blindSpots().isAloneAndOutdated(this)) {
             refuse();
@@ -157,7 +159,7 @@ final class NodeProcess extends ComputerProcess {
         if (open != null) {
             run(
                     () -> {
-                        open.engine().close();
+                        open.group().close();
                         open.gate().close();
                         open.storage().close();
                     });

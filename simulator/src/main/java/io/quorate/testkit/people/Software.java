@@ -9,7 +9,8 @@ import io.quorate.api.Settings;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.generation.Engines;
-import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
@@ -63,7 +64,7 @@ record Software(
         return GroupSettings.of(provider, Settings.of(provider, config.settings()));
     }
 
-    ConsensusEngine engine(NodeProcess process, Config config, HistoryGate gate, Storage storage) {
+    Group group(NodeProcess process, Config config, HistoryGate gate, Storage storage) {
         EngineContext context =
                 new EngineContext(
                         CLUSTER,
@@ -77,10 +78,9 @@ record Software(
                         config.limits(),
                         Settings.of(provider, config.settings()),
                         process.random().split("core").nextLong());
-        return isServer
-                ? SwitchableEngine.onLanes(
-                        context, provider.name(), engines(process, config), process.newLanes())
-                : create(context, process);
+        return GroupBuilder.of(context, provider.name(), engines(process, config))
+                .lanes(name -> process.newLanes())
+                .build();
     }
 
     private ConsensusEngine create(EngineContext context, NodeProcess process) {

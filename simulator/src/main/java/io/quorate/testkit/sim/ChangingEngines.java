@@ -16,6 +16,8 @@ import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.GroupBuilder;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -70,7 +72,7 @@ final class ChangingEngines implements EngineExtension {
     // ---- the engine of a node ----
 
     @Override
-    public ConsensusEngine create(
+    public Group create(
             SimProcess process, EngineContext context, SimLanes unused, SimRandom ofProcess) {
         SimRandom streams = ofProcess.split("changes");
         int[] created = {0};
@@ -79,14 +81,13 @@ final class ChangingEngines implements EngineExtension {
         for (EngineChanges.Kind kind : changes.kinds().values()) {
             providers.add(new Simulated(kind.provider(), kind.simulation(), lanes));
         }
-        SwitchableEngine engine =
-                SwitchableEngine.onLanes(
-                        context,
-                        changes.first(),
-                        new Engines(providers, name -> Map.of()),
-                        new SimLanes(process, world, streams.split("lanes")));
+        Group group =
+                GroupBuilder.of(context, changes.first(), new Engines(providers, name -> Map.of()))
+                        .lanes(name -> new SimLanes(process, world, streams.split(name)))
+                        .build();
+        SwitchableEngine engine = (SwitchableEngine) group.engine();
         engine.addListener(event -> onEvent(process, engine, event));
-        return engine;
+        return group;
     }
 
     private void onEvent(SimProcess process, SwitchableEngine engine, EngineEvent event) {

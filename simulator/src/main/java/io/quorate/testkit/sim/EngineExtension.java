@@ -5,6 +5,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.LogFormat;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.group.Group;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -14,9 +15,8 @@ import java.util.function.Consumer;
  */
 interface EngineExtension {
 
-    /** Creates the engine of a process that boots. */
-    ConsensusEngine create(
-            SimProcess process, EngineContext context, SimLanes lanes, SimRandom random);
+    /** Creates the group of a process that boots, without starting it. */
+    Group create(SimProcess process, EngineContext context, SimLanes lanes, SimRandom random);
 
     /**
      * Whether the engine is changed while the group runs. If so, the simulator does not observe the

@@ -1,10 +1,12 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.ProtocolCore;
+import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.GroupBuilder;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Runs one protocol on all nodes, observes its cores, and checks its invariant after each step. */
 final class FixedEngine<M> implements EngineExtension {
@@ -22,10 +24,14 @@ final class FixedEngine<M> implements EngineExtension {
     }
 
     @Override
-    public ConsensusEngine create(
+    public Group create(
             SimProcess process, EngineContext context, SimLanes lanes, SimRandom random) {
-        return simulation.engine(
-                SimCluster.PROVIDER.name(), core -> observe(core, process), context, lanes);
+        UnaryOperator<ProtocolCore<M>> observer = core -> observe(core, process);
+        return GroupBuilder.of(
+                        context,
+                        own -> simulation.engine(SimCluster.PROVIDER.name(), observer, own, lanes))
+                .lanes(name -> new SimLanes(process, cluster.world(), random.split(name)))
+                .build();
     }
 
     private ProtocolCore<M> observe(ProtocolCore<M> core, SimProcess process) {

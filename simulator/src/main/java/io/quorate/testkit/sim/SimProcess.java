@@ -13,6 +13,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Settings;
 import io.quorate.api.Storage;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.group.Group;
 import io.quorate.runtime.host.BootTokens;
 import java.time.Duration;
 import java.util.UUID;
@@ -32,6 +33,7 @@ final class SimProcess extends ComputerProcess {
     private final SimMachine machine;
 
     private @Nullable Storage storage;
+    private @Nullable Group group;
     private @Nullable ConsensusEngine engine;
     private boolean running;
 
@@ -118,9 +120,10 @@ final class SimProcess extends ComputerProcess {
                                     cluster.storageContext(node),
                                     0)
                             .storage();
-            engine = cluster.engines().create(this, engineContext(storage), lanes, random());
+            group = cluster.engines().create(this, engineContext(storage), lanes, random());
+            engine = group.engine();
             engine.addListener(this::onEvent);
-            engine.start();
+            group.start();
             transport().start();
             running = true;
             repairs.onEngineStarted(this, engine);
@@ -158,7 +161,7 @@ final class SimProcess extends ComputerProcess {
 
     @Override
     public void stop() {
-        ConsensusEngine used = engine;
+        Group used = group;
         Storage opened = storage;
         if (isDead() || used == null || opened == null) {
             return;
