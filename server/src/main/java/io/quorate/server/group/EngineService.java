@@ -5,7 +5,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.group.Group;
-import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.StopSignal;
@@ -32,13 +31,13 @@ final class EngineService implements NodeService {
     private final StopSignal stop;
 
     EngineService(
-            NodeConfig config,
+            GroupHome home,
             ConsensusEngine engine,
             Optional<Group> group,
             Optional<StateMachine> machine,
             MissingPrograms programs,
             StopSignal stop) {
-        this.rebuild = new Rebuild(config.dataDirectory());
+        this.rebuild = new Rebuild(home.folder());
         this.machine = machine;
         this.engine = engine;
         this.group = group;

@@ -4,11 +4,13 @@ import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
+import io.quorate.api.Transport;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
@@ -31,11 +33,17 @@ import java.io.IOException;
 import java.util.Objects;
 
 /**
- * Creates those components of the key-value group that need a factory method: the config chooses
- * their implementation, or their classes belong to other modules.
+ * Creates what lies beneath the {@link KvGroup}: the store, the state machine, and the {@link
+ * Group} with its engine.
  */
 @Factory
 final class GroupFactory {
+
+    /** The group that the node's ports serve. */
+    @Singleton
+    GroupHome home(NodeConfig config) {
+        return new GroupHome(ReservedGroups.SERVER_STATE, config.dataDirectory());
+    }
 
     @Singleton
     @Bean(preDestroy = "close")
@@ -55,10 +63,10 @@ final class GroupFactory {
 
     @Singleton
     @Replicated
-    StateMachine stateMachine(NodeConfig config, VersionedStore store, Digests digests)
+    StateMachine stateMachine(GroupHome home, VersionedStore store, Digests digests)
             throws IOException {
         StateMachine machine = new KvStateMachine(store);
-        boolean isRebuilt = new Rebuild(config.dataDirectory()).loadInto(machine);
+        boolean isRebuilt = new Rebuild(home.folder()).loadInto(machine);
         StateMachine digested = digests.takenFrom(machine);
         return isRebuilt ? new RebuiltStateMachine(digested) : digested;
     }
@@ -67,35 +75,51 @@ final class GroupFactory {
     @Replicated
     @Bean(preDestroy = "close")
     Group group(
+            GroupHome home,
             NodeConfig config,
             HistoryGate transport,
             StoredGroup stored,
             Engines engines,
             StateMachine machine) {
-        String first = stored.firstEngine();
         Group group =
-                GroupBuilder.of(
-                                new EngineContext(
-                                        config.cluster(),
-                                        ReservedGroups.SERVER_STATE,
-                                        0,
-                                        config.self(),
-                                        transport.initialMembers(),
-                                        transport,
-                                        stored.storage(),
-                                        machine,
-                                        config.engineLimits(),
-                                        Settings.of(
-                                                engines.needed(first),
-                                                config.engineSettings(first)),
-                                        Objects.hash(
-                                                stored.storage().incarnation(), System.nanoTime())),
-                                first,
-                                engines)
-                        .addresses(Providers.transports().named(config.transport())::addressProblem)
-                        .build();
+                assemble(
+                        home,
+                        config,
+                        transport,
+                        transport.initialMembers(),
+                        stored,
+                        engines,
+                        machine);
         transport.guard(() -> group.engine().status().membership(), group::stopFor);
         return group;
+    }
+
+    /** Builds a group on a transport and a log storage that other groups may share. */
+    static Group assemble(
+            GroupHome home,
+            NodeConfig config,
+            Transport transport,
+            Membership initialMembers,
+            StoredGroup stored,
+            Engines engines,
+            StateMachine machine) {
+        String first = stored.firstEngine();
+        EngineContext context =
+                new EngineContext(
+                        config.cluster(),
+                        home.number(),
+                        0,
+                        config.self(),
+                        initialMembers,
+                        transport,
+                        stored.storage(),
+                        machine,
+                        config.engineLimits(),
+                        Settings.of(engines.needed(first), config.engineSettings(first)),
+                        Objects.hash(stored.storage().incarnation(), System.nanoTime()));
+        return GroupBuilder.of(context, first, engines)
+                .addresses(Providers.transports().named(config.transport())::addressProblem)
+                .build();
     }
 
     @Singleton
@@ -107,7 +131,7 @@ final class GroupFactory {
     @Singleton
     @Standalone
     @Bean(preDestroy = "close")
-    ConsensusEngine standaloneEngine(NodeId self, VersionedStore store) {
-        return new StandaloneEngine(self, new KvStateMachine(store));
+    ConsensusEngine standaloneEngine(GroupHome home, NodeId self, VersionedStore store) {
+        return new StandaloneEngine(self, home.number(), new KvStateMachine(store));
     }
 }

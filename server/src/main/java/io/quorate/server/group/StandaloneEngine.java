@@ -16,7 +16,6 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.Shortage;
 import io.quorate.kv.protocol.SharedTask;
@@ -49,6 +48,7 @@ public final class StandaloneEngine implements ConsensusEngine {
     private record Proposal(Bytes command, CompletableFuture<ProposalResult> result) {}
 
     private final NodeId self;
+    private final int group;
     private final Membership membership;
     private final StateMachine machine;
     private final BlockingQueue<Proposal> pending = new LinkedBlockingQueue<>(PENDING_MAX);
@@ -59,8 +59,9 @@ public final class StandaloneEngine implements ConsensusEngine {
     private volatile long applied;
     private volatile Optional<ConsensusError> failure = Optional.empty();
 
-    public StandaloneEngine(NodeId self, StateMachine machine) {
+    public StandaloneEngine(NodeId self, int group, StateMachine machine) {
         this.self = self;
+        this.group = group;
         this.membership = Membership.initial(List.of(Member.voter(self, "standalone")));
         this.machine = machine;
         this.applied = machine.lastApplied();
@@ -146,7 +147,7 @@ public final class StandaloneEngine implements ConsensusEngine {
                 new EngineEvent(
                         EngineEvent.Kind.FAILED,
                         self,
-                        ReservedGroups.SERVER_STATE,
+                        group,
                         0,
                         applied,
                         Optional.empty(),

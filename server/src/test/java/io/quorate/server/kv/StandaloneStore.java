@@ -13,7 +13,7 @@ import java.util.Optional;
 public record StandaloneStore(StandaloneEngine engine, ReplicatedDatabase database)
         implements AutoCloseable {
     public static StandaloneStore of(VersionedStore store, KvLimits limits) {
-        StandaloneEngine engine = new StandaloneEngine(NodeId.of(1), new KvStateMachine(store));
+        StandaloneEngine engine = new StandaloneEngine(NodeId.of(1), 0, new KvStateMachine(store));
         return new StandaloneStore(
                 engine,
                 new ReplicatedDatabase(
