@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EtcdWorldsTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 16);
-    private static final int WORLDS_FOR_A_MISTAKE = 60;
+    private static final int WORLDS_FOR_A_MISTAKE = 300;
 
     private static final List<String> RELOADED =
             List.of(
@@ -103,7 +103,7 @@ class EtcdWorldsTest {
     void responsesAndWatchesEqualTheModelUnderAllFaults() {
         Set<String> seen = new TreeSet<>();
         for (long seed = 1; seed <= WORLDS; seed++) {
-            EtcdWorlds.simulation(seed, EnumSet.allOf(Fault.class), seen).check(seed, 1);
+            EtcdWorlds.simulation(seed, EtcdWorlds.FAULTS, seen).check(seed, 1);
         }
 
         assertThat(seen)
@@ -124,13 +124,22 @@ class EtcdWorldsTest {
             EtcdWorlds.on(
                             EngineChangeWorlds.of(seed, changes),
                             seed,
-                            EnumSet.allOf(Fault.class),
+                            EtcdWorlds.FAULTS,
                             new TreeSet<>())
                     .check(seed, 1);
             changes.counts().forEach((what, count) -> counts.merge(what, count, Integer::sum));
         }
 
         assertThat(counts).containsKey("changed");
+    }
+
+    @Test
+    void worldDependsOnItsSeedAlone() {
+        assertThat(hashOfWorld(1)).isEqualTo(hashOfWorld(1));
+    }
+
+    private static long hashOfWorld(long seed) {
+        return EtcdWorlds.simulation(seed, EtcdWorlds.FAULTS, new TreeSet<>()).run(seed).hash();
     }
 
     @Test

@@ -22,7 +22,7 @@ class RespWorldsTest {
     private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 16);
 
     /** The search for a mistake ends with the first world that shows it. */
-    private static final int WORLDS_FOR_A_MISTAKE = Integer.getInteger("dbg", 300);
+    private static final int WORLDS_FOR_A_MISTAKE = 300;
 
     private static final List<String> ABOVE_THE_SERVER =
             List.of(
@@ -164,6 +164,11 @@ class RespWorldsTest {
                                         : RespWorlds.run(seed))
                 .filter(report -> report.levels() >= 3 || report.failure().isPresent())
                 .findFirst();
+    }
+
+    @Test
+    void worldsOfOneNodeKeepTheSameRules() {
+        assertThat(RespWorlds.OfOneNode.firstFailure(5)).isEmpty();
     }
 
     @Test

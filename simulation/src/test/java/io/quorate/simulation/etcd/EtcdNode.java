@@ -65,6 +65,14 @@ final class EtcdNode implements SimServer.Instance {
                         new StoreSettings(Duration.ZERO, 0, Duration.ofMillis(300)),
                         new StoreLoops(loop, loop, loop, () -> {}));
         loop.every(TICK_MILLIS, this::tick);
+        readSoon();
+    }
+
+    /** Reads serializably while this node is most likely to be behind. */
+    void readSoon() {
+        if (store != null && !host.haveFaultsStopped()) {
+            host.after(0, () -> readSerializably(world.requests.range()));
+        }
     }
 
     private void tick() {
@@ -98,6 +106,13 @@ final class EtcdNode implements SimServer.Instance {
 
     private void call(Request request, boolean isSerializable) {
         calls++;
-        world.call(this, request, isSerializable).whenComplete((nothing, failure) -> calls--);
+        world.call(this, request, isSerializable)
+                .whenComplete(
+                        (nothing, failure) -> {
+                            calls--;
+                            if (!request.isReadOnly() && !host.isDead() && random.chance(0.3)) {
+                                world.nodes().forEach(EtcdNode::readSoon);
+                            }
+                        });
     }
 }

@@ -33,6 +33,7 @@ import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -103,6 +104,11 @@ final class EtcdWorld implements SimServer {
                 SimulatedServer.emptyStore(),
                 new KeptWindow(20, 1 << 16),
                 Programs.of(new EtcdProgram(scale)));
+    }
+
+    /** The last boot of each node. */
+    Collection<EtcdNode> nodes() {
+        return nodes.values();
     }
 
     void note(String what) {

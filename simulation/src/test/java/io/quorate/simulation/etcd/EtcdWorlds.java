@@ -5,6 +5,7 @@ import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.Simulation;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Optional;
@@ -14,6 +15,10 @@ import java.util.stream.LongStream;
 
 /** Worlds with clients of etcd's API, of each engine in turn. */
 public final class EtcdWorlds {
+
+    /** All faults but the one that no protocol survives. */
+    public static final Set<Fault> FAULTS =
+            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(Fault.DISGUISE)));
 
     private EtcdWorlds() {}
 
@@ -43,7 +48,7 @@ public final class EtcdWorlds {
         return LongStream.rangeClosed(1, worlds)
                 .mapToObj(
                         seed ->
-                                simulation(seed, EnumSet.allOf(Fault.class), new HashSet<>())
+                                simulation(seed, FAULTS, new HashSet<>())
                                         .run(seed)
                                         .failure()
                                         .map(rule -> "seed " + seed + ", " + rule))

@@ -80,7 +80,7 @@ record RandomRequests(SimRandom random, EtcdModel model) {
                 keepsLease);
     }
 
-    private Request.Range range() {
+    Request.Range range() {
         boolean isSorted = random.chance(0.3);
         return new Request.Range(
                 new Selection(
