@@ -1,5 +1,12 @@
 package io.quorate.it;
 
+import java.util.concurrent.CompletionStage;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Storage;
+import io.quorate.runtime.storage.WalFolder;
+import io.quorate.runtime.storage.WalStorageProvider;
+import io.quorate.runtime.digest.DivergenceMark;
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.testkit.transport.TransportRig.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -108,6 +115,8 @@ class BackupTest {
         assertThat(join(group.at(2).submit("order-1", "c"))).isEqualTo("3");
         group.start(3);
         assertThat(group.commandsAt(3)).containsExactly("a", "b", "c");
+        join(group.replica(3).admin().changeEngine(second, Map.of()));
+        assertThat(join(group.at(1).submit("later"))).isEqualTo("4");
 
         ReplicaGroup other = group("other", second);
         done("restore", file, "--data", other.folder(1));
@@ -160,6 +169,7 @@ class BackupTest {
             group.stop(id);
             Folders.remove(group.folder(id));
         }
+        CompletionStage<Long> current = group.replica(1).admin().backup(directory.resolve("no.backup"));
         Path file = directory.resolve("local.backup");
         join(group.replica(1).admin().backupLocal(file));
         assertThatThrownBy(() -> join(group.replica(1).admin().backupLocal(file)))
@@ -170,6 +180,8 @@ class BackupTest {
         awaitConcern(group, 2, "the nodes [1] still run with other data");
         awaitConcern(group, 3, "the nodes [1] still run with other data");
         group.stop(1);
+        assertThatThrownBy(() -> join(current)).hasCauseInstanceOf(ConsensusException.class);
+        assertThat(directory.resolve("no.backup")).doesNotExist();
         assertThat(join(group.at(2).submit("b"))).isEqualTo("2");
 
         // A founder that was not restored gets the state from the others.
@@ -253,6 +265,11 @@ class BackupTest {
         assertThat(empty).doesNotExist();
         assertThatThrownBy(() -> ServerBackups.checked(BackupFile.open(file, done -> {})))
                 .hasMessageContaining("is a backup of an application");
+
+        try (Storage storage = new WalStorageProvider().open(WalFolder.contextOf(used))) {
+            DivergenceMark.in(storage, 0).set(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY));
+        }
+        assertThat(cluster("recover", "--data", used, "--yes").err()).contains("has diverged");
 
         ReplicaGroup group = group("group", "raft");
         Backups.restoreGroup(file, 7, group.folder(1));

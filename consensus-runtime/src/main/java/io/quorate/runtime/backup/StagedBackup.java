@@ -42,7 +42,7 @@ public record StagedBackup(Path folder, int group) {
         return folder.resolve("restore-" + group + ".backup");
     }
 
-    public Path adopting() {
+    Path adopting() {
         return folder.resolve("restore-" + group + ".adopting");
     }
 
@@ -71,18 +71,26 @@ public record StagedBackup(Path folder, int group) {
 
     /** Refuses backups for other groups, which a folder of one group would ignore. */
     public void requireNoOther() {
+        List<Path> entries;
         try {
-            for (Path entry : SetAside.entriesOf(folder)) {
-                if (isStaged(entry) && !List.of(pending(), staged(), adopting()).contains(entry)) {
-                    throw invalid(
-                            entry
-                                    + " waits for a group of a ReplicaNode. To begin a Replica with"
-                                    + " it, delete that file, and restore it with --group 0");
-                }
-            }
-        } catch (IOException e) {
-            throw failed(e);
+            entries = SetAside.entriesOf(folder);
+        } catch (IOException unreadable) {
+            // The storage reports that, if it needs the folder.
+            return;
         }
+        for (Path entry : entries) {
+            if (isStaged(entry) && !isOwn(entry)) {
+                throw invalid(
+                        entry
+                                + " waits for a group of a ReplicaNode. To begin a Replica with"
+                                + " it, delete that file, and restore it with --group 0");
+            }
+        }
+    }
+
+    /** Whether an entry of the folder is this group's backup, at any step. */
+    public boolean isOwn(Path entry) {
+        return List.of(pending(), staged(), adopting()).contains(entry);
     }
 
     /** Verifies the file. */

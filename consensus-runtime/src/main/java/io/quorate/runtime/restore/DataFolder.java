@@ -48,7 +48,7 @@ final class DataFolder {
 
     private List<Path> obstacles() throws IOException {
         boolean isShared = WalFolder.isShared(folder);
-        return data().stream().filter(entry -> !isShared || isOwnBackup(entry)).toList();
+        return data().stream().filter(entry -> !isShared || backup.isOwn(entry)).toList();
     }
 
     /** Refuses a folder that is named by mistake, whose files must not be moved. */
@@ -56,7 +56,7 @@ final class DataFolder {
         List<Path> data = data();
         if (!data.isEmpty()
                 && !WalFolder.hasStorage(folder)
-                && data.stream().noneMatch(this::isOwnBackup)) {
+                && data.stream().noneMatch(backup::isOwn)) {
             throw new IllegalStateException(
                     ("%s has %s, but no replica's log, and stays as it is. Name the folder that the"
                                     + " replica's builder is given")
@@ -69,12 +69,8 @@ final class DataFolder {
         return SetAside.dataIn(folder).stream()
                 .filter(entry -> !entry.endsWith(DirectoryLock.NAME))
                 .filter(entry -> !entry.toString().endsWith(".part"))
-                .filter(entry -> !StagedBackup.isStaged(entry) || isOwnBackup(entry))
+                .filter(entry -> !StagedBackup.isStaged(entry) || backup.isOwn(entry))
                 .toList();
-    }
-
-    private boolean isOwnBackup(Path entry) {
-        return List.of(backup.pending(), backup.staged(), backup.adopting()).contains(entry);
     }
 
     DirectoryLock lock() throws IOException {
