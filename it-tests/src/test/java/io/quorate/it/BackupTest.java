@@ -1,25 +1,24 @@
 package io.quorate.it;
 
-import java.util.concurrent.CompletionStage;
-import io.quorate.api.ConsensusException;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.Storage;
-import io.quorate.runtime.storage.WalFolder;
-import io.quorate.runtime.storage.WalStorageProvider;
-import io.quorate.runtime.digest.DivergenceMark;
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.testkit.transport.TransportRig.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Election;
 import io.quorate.api.NodeId;
+import io.quorate.api.Storage;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.local.Folders;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.restore.Backups;
+import io.quorate.runtime.storage.WalFolder;
+import io.quorate.runtime.storage.WalStorageProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +28,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -116,6 +116,7 @@ class BackupTest {
         group.start(3);
         assertThat(group.commandsAt(3)).containsExactly("a", "b", "c");
         join(group.replica(3).admin().changeEngine(second, Map.of()));
+        replace(group, 3);
         assertThat(join(group.at(1).submit("later"))).isEqualTo("4");
 
         ReplicaGroup other = group("other", second);
@@ -169,7 +170,8 @@ class BackupTest {
             group.stop(id);
             Folders.remove(group.folder(id));
         }
-        CompletionStage<Long> current = group.replica(1).admin().backup(directory.resolve("no.backup"));
+        CompletionStage<Long> current =
+                group.replica(1).admin().backup(directory.resolve("no.backup"));
         Path file = directory.resolve("local.backup");
         join(group.replica(1).admin().backupLocal(file));
         assertThatThrownBy(() -> join(group.replica(1).admin().backupLocal(file)))
@@ -267,7 +269,8 @@ class BackupTest {
                 .hasMessageContaining("is a backup of an application");
 
         try (Storage storage = new WalStorageProvider().open(WalFolder.contextOf(used))) {
-            DivergenceMark.in(storage, 0).set(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY));
+            DivergenceMark.in(storage, 0)
+                    .set(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY));
         }
         assertThat(cluster("recover", "--data", used, "--yes").err()).contains("has diverged");
 
@@ -307,6 +310,15 @@ class BackupTest {
         IntStream.of(1, 2, 3).forEach(id -> join(group.replica(id).read(() -> true)));
         IntStream.of(1, 2, 3).forEach(group::stop);
         IntStream.of(lost).forEach(id -> Folders.remove(group.folder(id)));
+    }
+
+    private static void replace(ReplicaGroup group, int id) {
+        group.stop(id);
+        Folders.remove(group.folder(id));
+        join(group.replica(1).admin().demote(NodeId.of(id)));
+        CompletionStage<?> replaced = group.replica(1).admin().replace(NodeId.of(id));
+        group.start(id);
+        join(replaced);
     }
 
     private static long tokenOf(ReplicaGroup group) {
