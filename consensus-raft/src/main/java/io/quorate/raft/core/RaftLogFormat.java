@@ -49,9 +49,11 @@ public final class RaftLogFormat implements LogFormat {
     @Override
     public List<Bytes> startingAt(SnapshotInfo snapshot, long epoch) {
         long term = SnapshotHeader.decode(snapshot.header()).term();
-        // Choose a boot count above all that this node used before it lost its storage. Replies to
-        // its earlier read requests carry those counts, and may still arrive.
-        long bootCount = Math.multiplyExact(snapshot.position(), BOOTS_PER_STORAGE_MAX);
+        // Choose a boot count that this node did not use before it lost its storage. Replies to its
+        // earlier read requests carry those counts, and may still arrive. A restored group's
+        // positions are too high to be multiplied, so the count wraps.
+        long positionsMax = Records.NUMBER_MAX / BOOTS_PER_STORAGE_MAX - 1;
+        long bootCount = ((snapshot.position() - 1) % positionsMax + 1) * BOOTS_PER_STORAGE_MAX;
         return List.of(
                 Records.hardState(
                         new HardState(Math.max(term, epoch), Optional.empty(), bootCount)),

@@ -33,6 +33,12 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
 
     private static final int VERSION = 1;
 
+    /**
+     * Only a restore takes a generation's start above this. Its positions then do not fit into a
+     * boot number, and count from that start: boots are compared only within a generation.
+     */
+    private static final long SKIPPED_POSITIONS_MIN = 1L << 40;
+
     /** Writes the state of the snapshot. */
     @FunctionalInterface
     public interface State {
@@ -120,7 +126,8 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
             GenerationChain.from(generation).writeTo(stores);
             storage.rename(StoredGroup.CHANGED);
         }
-        Incarnations.replaceAt(snapshot.position(), storage, log);
+        long skipped = generation.start() > SKIPPED_POSITIONS_MIN ? generation.start() : 0;
+        Incarnations.replaceAt(snapshot.position() - skipped, storage, log);
     }
 
     private static void append(ReplicaLog log, List<Bytes> records) throws IOException {
