@@ -113,8 +113,9 @@ final class SimulatedEventLoop extends AbstractEventExecutor implements Ticker {
         throw new UnsupportedOperationException();
     }
 
+    // Netty has deprecated this method, but left it abstract.
+    @SuppressWarnings("deprecation")
     @Override
-    @SuppressWarnings("deprecation") // Deprecated, but abstract.
     public void shutdown() {
         throw new UnsupportedOperationException();
     }
