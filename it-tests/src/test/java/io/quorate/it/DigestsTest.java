@@ -9,12 +9,15 @@ import io.quorate.api.Codec;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateComparison;
 import io.quorate.it.ReplicaGroup.Journal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +40,7 @@ class DigestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void oldVersionThatRejectsANewCommandStopsForGood(String engine) throws Exception {
+    void oldVersionThatRejectsANewCommandStopsUntilItIsReplaced(String engine) throws Exception {
         try (ReplicaGroup group =
                 new ReplicaGroup(folder, engine, "inmemory", UnaryOperator.identity())) {
             group.start(1, 2);
@@ -59,6 +62,17 @@ class DigestsTest {
                     .isInstanceOfSatisfying(
                             ConsensusException.class,
                             e -> assertThat(e.error()).isInstanceOf(ConsensusError.Diverged.class));
+
+            Files.move(group.folder(3), folder.resolve("diverged"));
+            CompletionStage<Membership> replaced = group.replica(1).admin().replace(NodeId.of(3));
+            await(
+                    "a learner",
+                    () -> !group.replica(1).engine().status().membership().learners().isEmpty());
+            group.start(3);
+            join(replaced);
+            assertThat(group.commandsAt(3)).containsExactly("a", "new", "b");
+            await("equal states", () -> join(group.replica(3).admin().digest()).isEqual());
+            await("no concern", () -> group.replica(2).concerns().isEmpty());
         }
     }
 

@@ -246,6 +246,7 @@ class ManualTest {
                         KvToken.class,
                         ProtocolCore.class,
                         ConfigReader.class,
+                        StatusReply.class,
                         StatusReply.class.getSuperclass())
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation().getPath())
                 .collect(Collectors.joining(File.pathSeparator));

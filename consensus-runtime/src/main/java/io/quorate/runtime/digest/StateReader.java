@@ -79,6 +79,8 @@ final class StateReader {
                 Fingerprint state = hash.of(out -> CanonicalState.write(canonical, out));
                 spent(startNanos, hash.size());
                 result.complete(new Reading(state));
+            } else if (hasFiles) {
+                result.complete(withoutDigest(startNanos));
             } else {
                 readSnapshot(startNanos, hash, result);
             }
@@ -93,12 +95,11 @@ final class StateReader {
     }
 
     private void readSnapshot(long startNanos, StateHash hash, CompletableFuture<Reading> result) {
-        StateSnapshot snapshot = hasFiles ? null : machine.prepareSnapshot();
-        if (snapshot == null || snapshot instanceof FileSnapshot) {
+        StateSnapshot snapshot = machine.prepareSnapshot();
+        if (snapshot instanceof FileSnapshot) {
             hasFiles = true;
-            Optional.ofNullable(snapshot).ifPresent(StateSnapshot::close);
-            spent(startNanos, 0);
-            result.complete(new Reading(Optional.empty(), FILES));
+            snapshot.close();
+            result.complete(withoutDigest(startNanos));
             return;
         }
         Hashing started = new Hashing(snapshot, hash, lanes.nanoTime() - startNanos, result);
@@ -107,6 +108,11 @@ final class StateReader {
         if (isClosed) {
             close();
         }
+    }
+
+    private Reading withoutDigest(long startNanos) {
+        spent(startNanos, 0);
+        return new Reading(Optional.empty(), FILES);
     }
 
     private void spent(long startNanos, long bytes) {
