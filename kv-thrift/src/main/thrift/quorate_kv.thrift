@@ -332,6 +332,9 @@ struct MemberStatus {
   // The time since this node's last contact with the member; absent for the node itself, and if
   // there was none.
   6: optional i64 since_contact_millis
+  // The version of the application's state machine that the member has last announced; 0 if it
+  // declares none, or was never heard.
+  10: i32 application_version
 }
 
 // A node's link to another one. Counts are since the node's start.
@@ -439,6 +442,7 @@ struct ConcernStatus {
 struct StatusReply {
   1: i32 node
   2: string cluster
+  // standalone or replicated for a key-value server, and application for any other replica.
   3: string mode
   4: string engine
   5: string transport
@@ -514,6 +518,8 @@ struct StatusReply {
   80: string history
   // The number of the group, if the node hosts many.
   90: optional i32 group
+  // The highest version of the application's state machine that a command has required.
+  91: i32 application_version_in_use
   // How the states of all members compare at digest_position. Only from an application, and only if
   // the request asks for a digest.
   120: list<MemberDigest> member_digests

@@ -20,6 +20,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -169,6 +170,11 @@ final class StatusText {
                         .filter(columns::containsKey)
                         .toArray(String[]::new));
         EngineText.lines(replies.values()).forEach(out::println);
+        replies.values().stream()
+                .map(StatusReply::getApplicationVersionInUse)
+                .filter(version -> version > 0)
+                .max(Comparator.naturalOrder())
+                .ifPresent(version -> out.println("commands have required app version " + version));
         printFrontEnds(out);
     }
 
@@ -179,6 +185,14 @@ final class StatusText {
         columns.put("role", node -> node.role().isEmpty() ? node.condition().word() : node.role());
         columns.put("lag", StatusText::lag);
         columns.put("heard", this::lastContact);
+        if (verdict.nodes().stream().anyMatch(node -> applicationVersion(node) > 0)) {
+            columns.put(
+                    "app",
+                    node ->
+                            applicationVersion(node) > 0
+                                    ? String.valueOf(applicationVersion(node))
+                                    : UNKNOWN);
+        }
         columns.put(isApplication ? "library" : "version", ofReply(StatusReply::getVersion));
         // The files of a node with many groups belong to all of them.
         if (replies.values().stream().noneMatch(StatusReply::hasGroup)) {
@@ -191,6 +205,18 @@ final class StatusText {
             columns.put("address", node -> addresses.getOrDefault(node.node(), UNKNOWN));
         }
         return columns;
+    }
+
+    /** A node's own version, or else the one that it has last announced to others; 0 if none. */
+    private int applicationVersion(NodeVerdict node) {
+        StatusReply own = replies.get(node.node());
+        return (own == null ? replies.values() : List.of(own))
+                .stream()
+                        .flatMap(reply -> reply.getMembersList().stream())
+                        .filter(member -> member.getNode() == node.node())
+                        .mapToInt(MemberStatus::getApplicationVersion)
+                        .max()
+                        .orElse(0);
     }
 
     /** A column that is known only for the nodes that have replied. */

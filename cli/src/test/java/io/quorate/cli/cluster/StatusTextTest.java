@@ -61,6 +61,21 @@ class StatusTextTest {
     }
 
     @Test
+    void versionIsTheNodesOwnOrElseWhatItLastAnnounced() {
+        StatusReply.Builder first = replica(1).setApplicationVersionInUse(1);
+        first.getMembersBuilderList().forEach(member -> member.setApplicationVersion(2));
+        StatusReply.Builder rolledBack = replica(2);
+        rolledBack.getMembersBuilder(1).setApplicationVersion(1);
+
+        assertThat(lines(replies(first, rolledBack)))
+                .contains(
+                        "node role lag heard app library data free address",
+                        "2 follower 0 now 1 0.4.0 2.0 kB - host2:7100",
+                        "commands have required app version 1")
+                .anyMatch(line -> line.matches("3 down .* 2 - - - host3:7100"));
+    }
+
+    @Test
     void groupOfANodeHasNoDataOfItsOwn() {
         assertThat(lines(replies(replica(1).setGroup(0), replica(2).setGroup(0))))
                 .contains("node role lag heard library free address");

@@ -80,6 +80,9 @@ public final class StatusJson {
                         .put("programProblem", reply.getProgramProblem())
                         .put("concerns", concerns(Concern.allOf(reply)))
                         .put("counters", counters(reply));
+        if (reply.getApplicationVersionInUse() > 0) {
+            object.put("applicationVersionInUse", reply.getApplicationVersionInUse());
+        }
         if (reply.hasGroup()) {
             object.put("group", reply.getGroup());
         }
@@ -130,15 +133,21 @@ public final class StatusJson {
     }
 
     private static Json member(MemberStatus member) {
-        return new Json()
-                .put("node", member.getNode())
-                .put("address", member.getAddress())
-                .put("clientAddress", member.getClientAddress())
-                .put("votes", member.getVotes())
-                .put("matched", orNull(member.hasMatched(), member.getMatched()))
-                .put(
-                        "sinceContactMillis",
-                        orNull(member.hasSinceContactMillis(), member.getSinceContactMillis()));
+        Json object =
+                new Json()
+                        .put("node", member.getNode())
+                        .put("address", member.getAddress())
+                        .put("clientAddress", member.getClientAddress())
+                        .put("votes", member.getVotes())
+                        .put("matched", orNull(member.hasMatched(), member.getMatched()))
+                        .put(
+                                "sinceContactMillis",
+                                orNull(
+                                        member.hasSinceContactMillis(),
+                                        member.getSinceContactMillis()));
+        return member.getApplicationVersion() > 0
+                ? object.put("applicationVersion", member.getApplicationVersion())
+                : object;
     }
 
     private static @Nullable Long orNull(boolean known, long value) {

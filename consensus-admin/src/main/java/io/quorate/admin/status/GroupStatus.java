@@ -2,9 +2,12 @@ package io.quorate.admin.status;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.MemberVersions;
+import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.ClusterHealthReply;
+import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.PastSecond;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
@@ -37,7 +40,12 @@ public final class GroupStatus {
     GroupStatus(Replica replica, Consumer<StatusReply.Builder> node) {
         this.replica = replica;
         this.node = node;
-        this.member = new MemberReport(replica.engine(), replica::links, peer -> "");
+        this.member =
+                new MemberReport(
+                        replica.engine(),
+                        replica::links,
+                        peer -> "",
+                        Group.of(replica).context().host().isPresent());
         this.history = new RecentHistory(replica.engine());
         this.sampledGeneration = generation().map(Generation::number).orElse(0);
     }
@@ -60,6 +68,7 @@ public final class GroupStatus {
                         .setMode(MODE);
         member.addTo(status);
         replica.failure().ifPresent(failure -> addFailure(status, failure));
+        addVersions(status, replica.versions());
         replica.history().id().ifPresent(status::setHistory);
         replica.concerns().forEach(concern -> StatusNotes.concern(status, concern));
         node.accept(status);
@@ -68,6 +77,14 @@ public final class GroupStatus {
             status.setPast(history().after(request.getPastAfterMillis()));
         }
         return status;
+    }
+
+    private static void addVersions(StatusReply.Builder status, MemberVersions versions) {
+        status.setApplicationVersionInUse(versions.inUse());
+        for (MemberStatus.Builder each : status.getMembersBuilderList()) {
+            each.setApplicationVersion(
+                    versions.members().getOrDefault(NodeId.of(each.getNode()), 0));
+        }
     }
 
     /** A replica may have failed for damage in its files, while its engine only reports a close. */

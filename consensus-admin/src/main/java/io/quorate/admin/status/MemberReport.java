@@ -24,6 +24,7 @@ public final class MemberReport {
     private final ConsensusEngine engine;
     private final Supplier<List<PeerLink>> peerLinks;
     private final Function<Member, String> clientAddress;
+    private final boolean sleeps;
 
     /**
      * Creates the report of one replica.
@@ -34,14 +35,64 @@ public final class MemberReport {
             ConsensusEngine engine,
             Supplier<List<PeerLink>> peerLinks,
             Function<Member, String> clientAddress) {
+        this(engine, peerLinks, clientAddress, false);
+    }
+
+    /**
+     * @param sleeps whether the replica sleeps while it is idle, as on a node with many groups
+     */
+    MemberReport(
+            ConsensusEngine engine,
+            Supplier<List<PeerLink>> peerLinks,
+            Function<Member, String> clientAddress,
+            boolean sleeps) {
+        this.sleeps = sleeps;
         this.engine = engine;
         this.peerLinks = peerLinks;
         this.clientAddress = clientAddress;
     }
 
+    /**
+     * The engine's status. A sleeping engine's clock stands still, so it would show a lost peer as
+     * heard just now. The time since the link was lost corrects that.
+     */
+    private EngineStatus status() {
+        EngineStatus own = engine.status();
+        if (!sleeps) {
+            return own;
+        }
+        List<PeerLink> links = peerLinks.get();
+        return new EngineStatus(
+                own.node(),
+                own.engine(),
+                own.health(),
+                own.role(),
+                own.leading(),
+                own.leader(),
+                own.epoch(),
+                own.decided(),
+                own.applied(),
+                own.snapshotPosition(),
+                own.membership(),
+                own.peers().stream().map(peer -> withSilence(peer, links)).toList(),
+                own.failure());
+    }
+
+    private static EngineStatus.Peer withSilence(EngineStatus.Peer peer, List<PeerLink> links) {
+        long silence =
+                links.stream()
+                        .filter(
+                                link ->
+                                        link.peer().equals(peer.id())
+                                                && peer.sinceContactMillis() >= 0)
+                        .mapToLong(PeerLink::lostMillis)
+                        .reduce(peer.sinceContactMillis(), Math::max);
+        return new EngineStatus.Peer(peer.id(), peer.matched(), silence);
+    }
+
     /** Adds the engine's fields, and begins the explanation. */
     public void addTo(StatusReply.Builder reply) {
-        EngineStatus status = engine.status();
+        EngineStatus status = status();
         List<PeerLink> links = peerLinks.get();
         reply.setEngine(status.engine());
         if (engine instanceof SwitchableEngine switchable) {
@@ -95,7 +146,7 @@ public final class MemberReport {
      * links to peers. It is cheap enough to be sampled every second.
      */
     public StatusReply progress() {
-        return progress(engine.status(), peerLinks.get());
+        return progress(status(), peerLinks.get());
     }
 
     private StatusReply progress(EngineStatus status, List<PeerLink> links) {
@@ -126,13 +177,13 @@ public final class MemberReport {
             Function<Member, String> address, Predicate<NodeId> needsPerson) {
         return ClusterHealth.considering(
                 ClusterHealth.replicated(
-                        engine.status(), engine.quorum(), ClusterHealth.downAfter(engine), address),
+                        status(), engine.quorum(), ClusterHealth.downAfter(engine), address),
                 needsPerson);
     }
 
     /** The reason why there is no leader, if too few voters are up. */
     public Optional<String> missingVoters() {
-        return MissingVoters.of(engine.quorum(), engine.status(), peerLinks.get());
+        return MissingVoters.of(engine.quorum(), status(), peerLinks.get());
     }
 
     private MemberStatus member(Member member, EngineStatus status) {

@@ -106,7 +106,7 @@ function card(member, node, cluster) {
     : ["down", "stopped"].includes(member.condition) ? "bad" : "warn";
   const leads = member.node === cluster.verdict.leader && node.mode !== "standalone";
   const figures = [["address", node.endpoint || "unknown"],
-    ...answers ? present(member, node, cluster.verdict.leader) : absent(member)];
+    ...answers ? present(member, node, cluster.verdict.leader) : absent(member), ...application(member, answers ? node : asked(cluster))];
   const place = member.node === cluster.asked ? "the node of this page" : answers ? pageLink(node, cluster) : null;
   return element("li", { class: leads ? "node leads" : "node", "data-tone": tone },
     element("h3", {}, `Node ${member.node}`, element("span", { class: "role" }, role(member, node, leads))),
@@ -145,6 +145,12 @@ function present(member, node, leader) {
     node.group === undefined ? ["on disk", node.dataBytes === 0 ? "nothing" : bytes(node.dataBytes) + free] : ["free on disk", bytes(node.diskFree)],
     ["memory", bytes(node.memoryBytes)],
     [isApplication(node) ? "library" : "version", node.version || "unknown"]];
+}
+
+/** The version of a member's state machine as `observer` knows it, if it declares one. */
+function application(member, observer) {
+  const version = observer.members.find(one => one.node === member.node)?.applicationVersion;
+  return version === undefined ? [] : [["app version", String(version)]];
 }
 
 function absent(member) {

@@ -15,6 +15,7 @@ export function showOwn(node) {
     applied: number(node.applied),
     "newest snapshot": node.snapshotPosition === 0 ? "none" : number(node.snapshotPosition),
     quorum: node.quorum || "none",
+    ...node.applicationVersionInUse ? { "app version required": String(node.applicationVersionInUse) } : {},
   }));
   show(byId("front-ends"), node.frontEnds.map(frontEnd));
   show(byId("links"), node.links.length === 0 ? element("li", {}, "None.") : node.links.map(link));

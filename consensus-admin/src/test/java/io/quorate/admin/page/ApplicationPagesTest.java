@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.page.ShownApplication.Stateless;
+import io.quorate.admin.status.GroupStatus;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
@@ -148,6 +149,25 @@ class ApplicationPagesTest {
             assertThat(application.get(1, "/groups/7/status").body()).contains("not open");
             nodes.get(0).open(7, new Stateless());
             await(() -> application.get(1, "/groups/7/health/ready").statusCode() == 200);
+        }
+    }
+
+    @Test
+    void sleepingLeaderCountsTheSilenceOfALostMember() throws Exception {
+        try (ShownApplication application = new ShownApplication(folder, 3, Optional.empty())) {
+            List<ReplicaNode> nodes = new ArrayList<>();
+            for (int id = 1; id <= 3; id++) {
+                nodes.add(application.startNode(id));
+            }
+            nodes.forEach(node -> node.add(7, application.members, new Stateless()));
+            await(() -> state(application.json(1, "/groups/7/cluster")).equals("healthy"));
+            await(() -> nodes.stream().allMatch(node -> node.status().asleep() == 1));
+            int leader = application.json(1, "/groups/7/status").get("leader").getAsInt();
+
+            application.stop(leader % 3 + 1);
+
+            GroupStatus status = application.statuses(leader).of(7).orElseThrow();
+            await(() -> status.clusterHealth().getHealth().equals("degraded"));
         }
     }
 

@@ -1,0 +1,107 @@
+package io.quorate.server.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.api.Codec;
+import io.quorate.api.Concern;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.TypedStateMachine;
+import io.quorate.api.support.OpenParts;
+import io.quorate.process.UnusedPorts;
+import io.quorate.runtime.group.Group;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The cluster page of an application's group, in a browser. */
+@Timeout(120)
+class ApplicationPageTest {
+
+    private static final String TEXT = "document.body.innerText";
+
+    @TempDir private Path folder;
+
+    @Test
+    void pageShowsVersionsAndConcernsAsTextAndNothingAboutKeys() throws Exception {
+        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        List<String> addresses =
+                UnusedPorts.find(6).stream().map(port -> "localhost:" + port).toList();
+        List<Member> members = Member.voters(addresses.get(0), addresses.get(1));
+        try (OpenParts parts = new OpenParts();
+                Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")))) {
+            for (int id = 1; id <= 2; id++) {
+                ReplicaNode node =
+                        parts.add(
+                                ReplicaNode.builder(
+                                                NodeId.of(id),
+                                                members,
+                                                folder.resolve("node-" + id))
+                                        .engine("raft")
+                                        .transport("grpc")
+                                        .admin(
+                                                addresses.get(3 + id),
+                                                Map.of("http_listen", addresses.get(1 + id)))
+                                        .start());
+                Replica replica = node.add(7, members, new Echo(id));
+                Group.of(replica)
+                        .addConcerns(
+                                () ->
+                                        List.of(
+                                                new Concern(
+                                                        "own",
+                                                        "a <b>bold</b> problem",
+                                                        "look",
+                                                        "")));
+            }
+            try (Tab page = browser.open("http://" + addresses.get(2) + "/groups/7")) {
+                page.await(TEXT + ".includes('2 of 2 nodes') && " + TEXT + ".includes('group 7')");
+                page.await(
+                        "/app version1.*app version2/.test(document.getElementById('nodes').textContent)");
+                page.await("document.querySelectorAll('#plots path').length >= 3");
+                page.value("document.getElementById('own').open = true");
+                page.show(1400, 900, false);
+                page.picture(Path.of("target/pages/application.png"));
+
+                assertThat(page.value(TEXT).replace("arrow keys", ""))
+                        .contains("a <b>bold</b> problem", "Positions committed per second")
+                        .doesNotContain("keys", "store", "config", "Client protocols", "unknown");
+                assertThat(page.problems()).isEmpty();
+            }
+        }
+    }
+
+    private static final class Echo extends TypedStateMachine<String, String> {
+        private final int version;
+
+        Echo(int version) {
+            super(Codec.text(text -> text), Codec.text(text -> text));
+            this.version = version;
+        }
+
+        @Override
+        public int stateMachineVersion() {
+            return version;
+        }
+
+        @Override
+        protected String execute(String command) {
+            return command;
+        }
+
+        @Override
+        protected void save(DataOutputStream out) {}
+
+        @Override
+        protected void load(DataInputStream in) {}
+    }
+}
