@@ -46,8 +46,8 @@ final class ClusterStatusCommand extends ClusterCommand {
     }
 
     /** Requests the cluster's health from the leader; empty if it has lost leadership since. */
-    private Optional<ClusterHealthReply> health(String endpoint) {
-        try (KvClient client = Endpoints.create(endpoints().config().onlyAt(endpoint))) {
+    private Optional<ClusterHealthReply> health(String route) {
+        try (KvClient client = Endpoints.create(NodeRoute.parse(route).in(endpoints().config()))) {
             return Optional.of(client.clusterHealth().join());
         } catch (RuntimeException e) {
             return Optional.empty();

@@ -134,7 +134,7 @@ final class StatusText {
                         .map(NodeVerdict::node)
                         .toList();
         if (!down.isEmpty() && isApplication(nodes.replies().values())) {
-            return Optional.of(applicationAdvice(verdict, down.get(0), again));
+            return Optional.of(applicationAdvice(nodes, down.get(0), again));
         }
         Optional<Integer> wiped = down.stream().filter(isWiped::test).findFirst();
         // A replacement changes the members, which needs a quorum.
@@ -150,11 +150,17 @@ final class StatusText {
     }
 
     /** The command neither starts an application's replicas, nor sees their folders. */
-    private static String applicationAdvice(ClusterVerdict verdict, int down, String again) {
-        return verdict.state().serves()
-                ? "start node %s again; if it has lost its data: quorate cluster replace %s%s"
-                        .formatted(down, down, again)
-                : "start the nodes that are down; if they are lost for good: quorate cluster salvage --help";
+    private static String applicationAdvice(NodeReplies nodes, int down, String again) {
+        if (!nodes.verdict().state().serves()) {
+            return "start the nodes that are down; if they are lost for good: quorate cluster salvage --help";
+        }
+        // A node with many groups cannot come back without its data.
+        String remedy =
+                nodes.replies().values().stream().anyMatch(StatusReply::hasGroup)
+                        ? ", move its groups to a new ID: quorate cluster remove"
+                        : ": quorate cluster replace";
+        return "start node %s again; if it has lost its data%s %s%s"
+                .formatted(down, remedy, down, again);
     }
 
     void print(PrintWriter out) {

@@ -76,9 +76,11 @@ class StatusTextTest {
     }
 
     @Test
-    void groupOfANodeHasNoDataOfItsOwn() {
-        assertThat(lines(replies(replica(1).setGroup(0), replica(2).setGroup(0))))
-                .contains("node role lag heard library free address");
+    void groupOfANodeHasNoDataOfItsOwnAndCannotReplaceAMember() {
+        NodeReplies nodes = replies(replica(1).setGroup(0), replica(2).setGroup(0));
+        assertThat(lines(nodes)).contains("node role lag heard library free address");
+        assertThat(StatusText.advice(nodes, any -> false, any -> false, "").orElseThrow())
+                .endsWith("new ID: quorate cluster remove 3");
     }
 
     @Test

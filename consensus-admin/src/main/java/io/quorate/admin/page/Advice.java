@@ -63,12 +63,22 @@ final class Advice {
                     "If the others are lost for good, go on with what is left. Writes may be lost:",
                     commands.afterLostQuorum());
         } else if (verdict.state().serves() && !lost.isEmpty()) {
-            advice.put(
-                    "If node " + lost.get(0) + " has lost its data for good, replace it:",
-                    commands.of("cluster replace " + lost.get(0)));
+            addReplacement(lost.get(0));
         }
         advice.forEach((text, command) -> all.add(OperatorCommands.line(text, command)));
         return all;
+    }
+
+    private void addReplacement(int node) {
+        String lost = "If node " + node + " has lost its data for good, ";
+        // A node with many groups cannot come back without its data.
+        if (replies.stream().anyMatch(StatusReply::hasGroup)) {
+            advice.put(
+                    lost + "move its groups to a node with a new ID, and remove it:",
+                    commands.of("cluster remove " + node));
+        } else {
+            advice.put(lost + "replace it:", commands.of("cluster replace " + node));
+        }
     }
 
     /**

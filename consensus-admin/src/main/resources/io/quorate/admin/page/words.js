@@ -57,7 +57,7 @@ export function time(millis, seconds = false) {
 }
 
 /** Replaces each {milliseconds since 1970} in a text of the server with the local time. */
-export const withTimes = text => text.replace(/\{(\d+)\}/g, (all, millis) => time(Number(millis)));
+export const withTimes = text => text.replace(/\{(\d{10,})\}/g, (all, millis) => time(Number(millis)));
 
 /** The status of a node that runs the cluster's newest engine. */
 export const newest = cluster => cluster.nodes.filter(node => node.role !== undefined)

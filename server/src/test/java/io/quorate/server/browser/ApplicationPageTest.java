@@ -67,7 +67,7 @@ class ApplicationPageTest {
                 page.await(TEXT + ".includes('2 of 2 nodes') && " + TEXT + ".includes('group 7')");
                 page.await(
                         "/app version1.*app version2/.test(document.getElementById('nodes').textContent)");
-                page.await("document.querySelectorAll('#plots path').length >= 3");
+                page.await("/committed: \\d/.test(document.getElementById('plots').textContent)");
                 page.value("document.getElementById('own').open = true");
                 page.show(1400, 900, false);
                 page.picture(Path.of("target/pages/application.png"));
