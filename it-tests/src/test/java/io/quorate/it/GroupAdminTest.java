@@ -55,7 +55,7 @@ class GroupAdminTest {
 
     @ParameterizedTest
     @CsvSource({"raft, grpc", "paxos, thrift"})
-    void aGroupGrowsFromOneToThreeAndShrinksAgain(String engine, String transport)
+    void aGroupGrowsFromOneToThreeTakesAnIdBackAndShrinksAgain(String engine, String transport)
             throws Exception {
         try (ReplicaGroup group = group(engine, transport)) {
             group.startListing(1, group.members().subList(0, 1));
@@ -70,6 +70,14 @@ class GroupAdminTest {
             assertThat(join(added).members()).isEqualTo(group.members());
             assertThat(join(group.replica(3).admin().add(group.members().get(2))))
                     .isEqualTo(join(added));
+
+            group.stop(3);
+            join(group.replica(1).admin().remove(THREE));
+            Folders.remove(group.folder(3));
+            added = group.replica(1).admin().add(group.members().get(2));
+            await(() -> join(group.replica(1).admin().members()).contains(THREE));
+            group.start(3);
+            assertThat(join(added).members()).isEqualTo(group.members());
 
             for (int id = 1; id <= 2; id++) {
                 join(group.replica(3).admin().remove(NodeId.of(id)));

@@ -176,7 +176,7 @@ final class Bootstrap {
         }
         store.save(store.record().warned());
         for (Hello hello : answers) {
-            if (hasLostData(historyOf(hello))) {
+            if (hasLostData(hello)) {
                 store.save(store.record().withDataLostIn(historyOf(hello)));
                 throw amnesia(hello).asException();
             }
@@ -205,14 +205,15 @@ final class Bootstrap {
     /** Whether any node of this history knows this node by another storage. */
     private boolean isAccused(History history, List<Hello> founded) {
         return founded.stream()
-                .map(Bootstrap::historyOf)
-                .filter(history::isSameAs)
+                .filter(hello -> history.isSameAs(historyOf(hello)))
                 .anyMatch(this::hasLostData);
     }
 
-    private boolean hasLostData(History history) {
+    private boolean hasLostData(Hello witness) {
+        History history = historyOf(witness);
+        boolean isDisowned = isAnswer(witness) && ((Belongs) witness.standing()).disownsReceiver();
         boolean wasAccused = store.record().lostIn().filter(history::hasId).isPresent();
-        return !store.isReplacement() && (wasAccused || history.knowsOtherwise(self));
+        return !store.isReplacement() && (wasAccused || isDisowned || history.knowsOtherwise(self));
     }
 
     private boolean hasOtherBeginning(History history) {

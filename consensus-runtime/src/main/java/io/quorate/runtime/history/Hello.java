@@ -39,9 +39,15 @@ record Hello(
      * @param hasAddedReceiver whether a change of the members has made, or kept, it one
      * @param isMisled whether the sender's engine has other initial members or settings than the
      *     founders. That lasts until it receives a membership from the log
+     * @param disownsReceiver whether the receiver has no history, and the sender has met another
+     *     storage with its ID. The history itself knows only the storages of its founders
      */
     record Belongs(
-            History history, boolean listsReceiver, boolean hasAddedReceiver, boolean isMisled)
+            History history,
+            boolean listsReceiver,
+            boolean hasAddedReceiver,
+            boolean isMisled,
+            boolean disownsReceiver)
             implements Standing {}
 
     /**
@@ -77,6 +83,7 @@ record Hello(
             out.writeBoolean(belongs.listsReceiver);
             out.writeBoolean(belongs.hasAddedReceiver);
             out.writeBoolean(belongs.isMisled);
+            out.writeBoolean(belongs.disownsReceiver);
         } else if (standing instanceof Fresh fresh) {
             Fields.nodes(out, fresh.voters);
             out.writeLong(fresh.beginning);
@@ -113,7 +120,11 @@ record Hello(
     private static Standing readStanding(DataInputStream in) throws IOException {
         return in.readBoolean()
                 ? new Belongs(
-                        History.readFrom(in), in.readBoolean(), in.readBoolean(), in.readBoolean())
+                        History.readFrom(in),
+                        in.readBoolean(),
+                        in.readBoolean(),
+                        in.readBoolean(),
+                        in.readBoolean())
                 : new Fresh(
                         Fields.nodes(in),
                         in.readLong(),

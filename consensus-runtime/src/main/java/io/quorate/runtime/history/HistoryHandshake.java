@@ -201,7 +201,12 @@ final class HistoryHandshake {
                                 own.get(),
                                 listsPeer(own.get(), to, current),
                                 wasAdded(to, current),
-                                list.isMisled(own.get(), current)));
+                                list.isMisled(own.get(), current),
+                                contact(to)
+                                        .lastHello()
+                                        .filter(theirs -> theirs.standing() instanceof Hello.Fresh)
+                                        .map(theirs -> store.hasMetOtherThan(theirs.sender()))
+                                        .orElse(false)));
     }
 
     private boolean listsPeer(History own, NodeId peer, Membership current) {

@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** What a node's storage says about its history. One thread writes it; any thread may read. */
 public final class HistoryStore {
@@ -36,6 +37,7 @@ public final class HistoryStore {
     private final boolean hasChangedEngine;
     private final boolean isRestored;
     private final Consumer<Bytes> write;
+    private final IntFunction<Optional<Bytes>> notes;
 
     /** The storages of peers that the boot handshake has recorded. */
     private final List<NodeStorage> peers = new ArrayList<>();
@@ -47,6 +49,7 @@ public final class HistoryStore {
 
     private final long beginning;
     private volatile HistoryRecord record;
+    private volatile Supplier<Set<Integer>> followedLogs = Set::of;
 
     private HistoryStore(
             NodeStorage self,
@@ -61,6 +64,7 @@ public final class HistoryStore {
         this.hasManyGroups = keys.equals(NODE_RECORD);
         this.isRestored = isRestored;
         this.write = write;
+        this.notes = notes;
         this.record = HistoryRecord.read(notes);
         this.hasChangedEngine = keys.size() > 1 && !isRestored;
         List<Incarnations.Known> known =
@@ -208,6 +212,13 @@ public final class HistoryStore {
         return record.awaited().filter(id -> !isReplacement);
     }
 
+    /** The ID of the storage's history, if its engine has never been allowed to take part in it. */
+    public Optional<String> unusedHistory() {
+        return history()
+                .filter(own -> !hasVoted && !isReplacement && !hasChangedEngine)
+                .map(own -> own.id().toString());
+    }
+
     NodeStorage self() {
         return self;
     }
@@ -268,6 +279,26 @@ public final class HistoryStore {
                 .filter(storage -> storage.node().equals(peer))
                 .forEach(storage -> known.add(storage.incarnation()));
         return known;
+    }
+
+    /**
+     * Lets this node tell a wiped peer, before that joins the history, what the boot handshake
+     * would tell it afterwards.
+     *
+     * @param logs returns the numbers of the logs of the group's present generations
+     */
+    public void followBoots(Supplier<Set<Integer>> logs) {
+        followedLogs = logs;
+    }
+
+    /**
+     * Whether a {@linkplain #followBoots followed} handshake has recorded another storage for that
+     * node.
+     */
+    boolean hasMetOtherThan(NodeStorage storage) {
+        return followedLogs.get().stream()
+                .map(log -> Incarnations.known(notes.apply(log)).peers().get(storage.node()))
+                .anyMatch(known -> known != null && !known.equals(storage.incarnation()));
     }
 
     /**

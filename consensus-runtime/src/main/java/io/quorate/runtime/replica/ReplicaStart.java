@@ -2,6 +2,7 @@ package io.quorate.runtime.replica;
 
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineFactory;
 import io.quorate.api.EngineProvider;
@@ -109,6 +110,7 @@ final class ReplicaStart {
         if (mayRejoin && store.interruptedJoin().isPresent()) {
             throw new DataLost(store.interruptedJoin().get());
         }
+        store.followBoots(() -> logsIn(storage));
         HistoryGate gate = parts.add(gate(store));
         Group group =
                 parts.add(
@@ -120,7 +122,7 @@ final class ReplicaStart {
         plan.listeners().forEach(group.engine()::addListener);
         group.addConcerns(() -> gate.status().concerns());
         group.addConcerns(() -> dataLoss(group));
-        group.start();
+        start(group, store.unusedHistory().filter(any -> mayRejoin));
         serveJoinPoints(group, gate, parts);
         if (mayRejoin && store.isEmpty() && storage.snapshots(0).current().isEmpty()) {
             connectWithoutData(group, gate, store);
@@ -131,6 +133,20 @@ final class ReplicaStart {
         SingleGroup started = new SingleGroup(group, parts);
         repair.ifPresent(found -> parts.add(found.scrub(group.engine(), gate, started.sessions())));
         return started;
+    }
+
+    /**
+     * @param unusedHistory one that the storage joined before a peer noticed the loss of an earlier
+     *     storage; that has stopped the engine for good
+     */
+    private static void start(Group group, Optional<String> unusedHistory) {
+        try {
+            group.start();
+        } catch (ConsensusException e) {
+            throw e.error() instanceof ConsensusError.Amnesia && unusedHistory.isPresent()
+                    ? new DataLost(unusedHistory.get())
+                    : e;
+        }
     }
 
     private static List<Concern> dataLoss(Group group) {
@@ -177,11 +193,15 @@ final class ReplicaStart {
     }
 
     private HistoryStore historyIn(Storage storage) {
-        Set<Integer> logs = StoredEngines.read(context.engine(), storage::note, 0).byLog().keySet();
+        Set<Integer> logs = logsIn(storage);
         OptionalLong restored = RestoredGeneration.beginningIn(storage);
         return restored.isPresent()
                 ? HistoryStore.ofRestored(context.node(), storage, logs, restored.getAsLong())
                 : HistoryStore.ofGroup(context.node(), storage, logs, false);
+    }
+
+    private Set<Integer> logsIn(Storage storage) {
+        return StoredEngines.read(context.engine(), storage::note, 0).byLog().keySet();
     }
 
     private HistoryGate gate(HistoryStore store) {

@@ -66,10 +66,10 @@ class HistoryFormatsTest {
 
     @Test
     void hellosAreSentAsTheyWereAndMayGrow() {
-        Hello belongs = hello(new Hello.Belongs(FOUNDED, true, true, false));
+        Hello belongs = hello(new Hello.Belongs(FOUNDED, true, true, false, true));
         Hello fresh = hello(new Hello.Fresh(VOTERS, 9, SETTINGS, true));
 
-        assertThat(belongs.encode()).isEqualTo(bytes(HELLO_HEAD + "01" + HISTORY + "010100"));
+        assertThat(belongs.encode()).isEqualTo(bytes(HELLO_HEAD + "01" + HISTORY + "01010001"));
         assertThat(fresh.encode())
                 .isEqualTo(
                         bytes(HELLO_HEAD + "00" + "0000000100000001" + "000000000000000900017101"));
@@ -80,7 +80,7 @@ class HistoryFormatsTest {
     @Test
     void everyTruncationIsRefused() {
         Bytes record = bytes(RECORD);
-        Bytes hello = hello(new Hello.Belongs(FOUNDED, true, true, false)).encode();
+        Bytes hello = hello(new Hello.Belongs(FOUNDED, true, true, false, true)).encode();
         for (int size = 0; size < record.size(); size++) {
             Bytes cut = record.slice(0, size);
             assertThatThrownBy(() -> read(cut)).isInstanceOf(ConsensusException.class);
