@@ -17,8 +17,8 @@ import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import java.util.Collection;
+import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +60,10 @@ public final class Clocks implements NodeService, StatusPart {
     private final GroupTime time;
     private final Takeover takeover;
 
-    /** The peers whose clocks are in {@link #readings}. */
-    private final Set<NodeId> known = ConcurrentHashMap.newKeySet();
+    /**
+     * The peers whose clocks are in {@link #readings}, with their leads over the monotonic clock.
+     */
+    private final Map<NodeId, Long> known = new ConcurrentHashMap<>();
 
     /**
      * Whether this node's wall clock disagreed with the other nodes' clocks at the last comparison.
@@ -111,10 +113,14 @@ public final class Clocks implements NodeService, StatusPart {
         this.time = new GroupTime(readings, store::timeMillis);
         peers.onClock(
                 (peer, millis) -> {
-                    readings.record(peer, millis);
-                    known.add(peer);
+                    record(peer, millis);
                     logChange();
                 });
+    }
+
+    private synchronized void record(NodeId peer, long millis) {
+        readings.record(peer, millis);
+        known.put(peer, millis - monotonicMillis());
     }
 
     @Override
@@ -154,6 +160,7 @@ public final class Clocks implements NodeService, StatusPart {
     private synchronized TimeOffset restart() {
         TimeOffset offset = store.timeOffset();
         if (!offset.equals(sampledWith)) {
+            forgetReadingsBefore(offset);
             time.restart();
             caughtUpWith = null;
             if (!offset.equals(proposed)) {
@@ -162,6 +169,19 @@ public final class Clocks implements NodeService, StatusPart {
             sampledWith = offset;
         }
         return offset;
+    }
+
+    /**
+     * If a new offset shows that the clocks were set back, forgets the readings that still have the
+     * earlier time. A peer that has been silent since would else count as a second wrong clock.
+     */
+    private void forgetReadingsBefore(TimeOffset next) {
+        long stepMillis = next.millis() - sampledWith.millis();
+        if (stepMillis > TOLERANCE_MILLIS) {
+            long latest = store.timeMillis() - next.millis() + stepMillis / 2 - monotonicMillis();
+            known.values().removeIf(lead -> lead > latest);
+            readings.retain(known.keySet());
+        }
     }
 
     private long groupMillis() {
@@ -247,7 +267,7 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     boolean knows(NodeId peer) {
-        return known.contains(peer);
+        return known.containsKey(peer);
     }
 
     boolean knowsOthers() {
@@ -337,9 +357,9 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /** Forgets the clock readings of all nodes except the given ones. */
-    void retain(Collection<NodeId> linked) {
+    synchronized void retain(Collection<NodeId> linked) {
         readings.retain(linked);
-        known.retainAll(linked);
+        known.keySet().retainAll(linked);
     }
 
     /**

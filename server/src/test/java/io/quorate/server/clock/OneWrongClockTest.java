@@ -17,6 +17,7 @@ import io.quorate.server.config.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,27 @@ class OneWrongClockTest {
             lagging += cluster.state.timeOffset().millis() < 0 ? 1 : 0;
         }
         assertThat(lagging).as("worlds in which the time fell behind").isGreaterThan(WORLDS / 10);
+    }
+
+    @Test
+    void readingFromBeforeAllClocksWereSetBackDoesNotConfirmAWrongOne() {
+        begin(3, 0, expiringPut(1));
+        cluster.cutOff(3);
+        Arrays.fill(cluster.clockErrors, -8 * HOUR);
+        cluster.clockErrors[3] += HOUR;
+        cluster.elect(1);
+        pass(8_000);
+        succeed(expiringPut(HOUR / 2));
+        assertThat(cluster.state.timeOffset().millis()).isGreaterThan(7 * HOUR);
+
+        cluster.start(3);
+        cluster.stop(2);
+        pass(3_000);
+        cluster.elect(3);
+        pass(1_000);
+        succeed(expiringPut(1));
+
+        assertThat(cluster.shortenedMillis()).isLessThan(SHORTENED_MAX);
     }
 
     private void act(SplittableRandom random, int[] all) {
