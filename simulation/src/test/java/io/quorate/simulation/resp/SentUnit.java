@@ -29,7 +29,7 @@ final class SentUnit {
     final List<Unit.Step> steps;
     final Optional<Watched> watched;
 
-    /** The units that were sent after this one over the same connection begin with this one. */
+    /** The unit that followed over the same connection; null if none has. */
     SentUnit next;
 
     /** The result in the log; null if it has none, as a read need not. */
