@@ -69,6 +69,27 @@ class ClusterCommandTest {
     }
 
     @Test
+    void aServerHasNoGroupsAndIsNotFoundedTwice() throws IOException {
+        try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
+            put(cluster, "before");
+            assertThat(cluster.cluster("members", "--group", "7").err()).contains("has no groups");
+            Cli status =
+                    Cli.run(
+                            "status",
+                            "--group",
+                            "7",
+                            "--endpoints",
+                            cluster.endpoint(1),
+                            "--timeout",
+                            "60");
+            assertThat(status.err()).contains("has no groups");
+            String leader = cluster.endpoint(cluster.leader());
+            Cli found = Cli.run("cluster", "found", "--endpoints", leader, "--timeout", "60");
+            assertThat(found.out()).as(found.err()).contains("nothing was changed");
+        }
+    }
+
+    @Test
     void aNewNodeThatTheFolderLacksGetsItsLinesForTheConfig() throws IOException {
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
             Path config =

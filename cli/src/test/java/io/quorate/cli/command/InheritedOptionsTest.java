@@ -58,7 +58,7 @@ class InheritedOptionsTest {
     @Test
     void helpListsUnusedOptionsApart() {
         assertThat(Cli.run("cluster", "restore", "--help").out())
-                .doesNotContain("Connection options")
+                .doesNotContain("--endpoints=")
                 .containsPattern("(?s)without effect here:.* --endpoints");
         assertThat(Cli.run("kv", "get", "--help").out()).doesNotContain("without effect");
     }

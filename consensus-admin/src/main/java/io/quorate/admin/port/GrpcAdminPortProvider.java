@@ -48,11 +48,6 @@ public final class GrpcAdminPortProvider implements AdminPortProvider {
                         .toList());
         PortSettings settings = new PortSettings(plan);
         SettingProblem.refuse(settings.problems());
-        SettingProblem.refuse(
-                Library.PROTOBUF
-                        .problem("the admin port", () -> StatusRequest.getDefaultInstance())
-                        .stream()
-                        .toList());
         try {
             return OpenParts.open(parts -> new AdminPort(plan, settings, parts));
         } catch (LinkageError e) {
