@@ -5,9 +5,11 @@ import static io.quorate.it.NodeCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineProvider;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,6 +142,38 @@ class GroupAdminTest {
             group.start(3);
             join(replaced);
             assertThat(group.commandsAt(3)).containsExactly("a");
+        }
+    }
+
+    /** As replicas of 0.3.0 do, node 2 runs its engine without a wrapper. */
+    @Test
+    void aReplacementGivesNoCommandToAReplicaWithAPlainEngine() throws Exception {
+        AtomicBoolean isPlain = new AtomicBoolean();
+        try (ReplicaGroup group =
+                new ReplicaGroup(
+                        folder,
+                        "raft",
+                        "inmemory",
+                        builder ->
+                                isPlain.get()
+                                        ? builder.engineFactory(EngineProvider::create)
+                                        : builder)) {
+            group.start(1, 3);
+            GroupAdmin admin = group.replica(1).admin();
+            join(admin.transferLeadership(NodeId.of(1)));
+            isPlain.set(true);
+            group.start(2);
+            isPlain.set(false);
+            join(group.replica(1).propose(Bytes.utf8("a")));
+            assertThat(group.commandsAt(2)).containsExactly("a");
+            group.stop(3);
+            join(admin.demote(THREE));
+            Folders.remove(group.folder(3));
+
+            group.start(3);
+
+            assertThat(group.commandsAt(3)).containsExactly("a");
+            assertThat(group.commandsAt(2)).containsExactly("a");
         }
     }
 

@@ -18,6 +18,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * The point from which a node that has lost its storage joins again under its own ID: a snapshot
@@ -52,13 +53,30 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
      */
     public static CompletionStage<JoinPoint> take(
             SwitchableEngine leader, Engines engines, NodeId learner) {
+        return take(
+                leader,
+                engines,
+                learner,
+                () -> leader.running().engine().propose(new Seal.Blank().encode()));
+    }
+
+    /**
+     * As the other {@code take}, for a group in which some members may run a plain engine. They
+     * would hand the no-op of a {@link SwitchableEngine} to their state machines. Internal.
+     *
+     * @param noOp proposes a command that no member's state machine sees
+     */
+    public static CompletionStage<JoinPoint> take(
+            SwitchableEngine leader,
+            Engines engines,
+            NodeId learner,
+            Supplier<CompletionStage<ProposalResult>> noOp) {
         RunningGeneration running = leader.running();
         LogFormat format = format(engines, running.generation());
         // Decide a no-op first, so that the snapshot contains a position proposed after the
         // learner's request. That also makes this join point later than any that the node was given
         // before.
-        return running.engine()
-                .propose(new Seal.Blank().encode())
+        return noOp.get()
                 .thenApply(JoinPoint::decidedPosition)
                 .thenCompose(
                         position ->

@@ -190,20 +190,17 @@ final class Administration implements GroupAdmin {
     private CompletionStage<Membership> edit(Function<Membership, List<Member>> edit) {
         return polls.until(
                 CHANGE_TIMEOUT,
-                () ->
-                        members()
-                                .thenCompose(
-                                        present ->
-                                                change(
-                                                        present,
-                                                        new MembershipChange(
-                                                                present.version(),
-                                                                edit.apply(present)))),
+                () -> operations.view().thenCompose(view -> attempt(view, edit)),
                 () -> timeout(CHANGE_TIMEOUT, "the change of the members is not decided yet"));
     }
 
-    private CompletionStage<Optional<Membership>> change(
-            Membership present, MembershipChange change) {
+    private CompletionStage<Optional<Membership>> attempt(
+            GroupView view, Function<Membership, List<Member>> edit) {
+        if (!view.isMembershipDecided()) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        Membership present = view.membership();
+        MembershipChange change = new MembershipChange(present.version(), edit.apply(present));
         if (change.members().equals(present.members())) {
             return CompletableFuture.completedStage(Optional.of(present));
         }

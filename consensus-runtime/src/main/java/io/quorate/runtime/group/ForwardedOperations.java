@@ -9,6 +9,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.group.OperationCodec.Form;
@@ -59,10 +60,22 @@ final class ForwardedOperations implements Operations {
         this.engine = engine;
         this.calls = calls;
         this.polls = polls;
-        serve(VIEW, none -> own.view());
+        serve(VIEW, none -> confirmed(own));
         serve(CHANGE_MEMBERS, own::changeMembers);
         serve(TRANSFER, own::transferLeadership);
         serve(CHANGE_ENGINE, own::changeEngine);
+    }
+
+    /** The view of a leader that still has its quorum. The read also wakes a sleeping group. */
+    private CompletionStage<GroupView> confirmed(Operations own) {
+        return engine.read(ReadMode.LINEARIZABLE)
+                .thenCompose(
+                        read ->
+                                read instanceof ReadResult.Ready
+                                        ? own.view()
+                                        : CompletableFuture.failedStage(
+                                                new ConsensusError.NotLeader(Optional.empty())
+                                                        .asException()));
     }
 
     private <Q, A> void serve(Method<Q, A> method, Function<Q, CompletionStage<A>> operation) {
@@ -84,11 +97,11 @@ final class ForwardedOperations implements Operations {
         if (status.failure().isPresent()) {
             throw status.failure().get().asException();
         }
-        // A read wakes a sleeping group, so that it finds its leader and hears its members.
-        engine.read(ReadMode.LINEARIZABLE);
-        return status.leader()
-                .map(leader -> attempt(leader, VIEW, Bytes.EMPTY, ConsensusError.Timeout.class))
-                .orElse(CompletableFuture.completedStage(Optional.empty()));
+        if (status.leader().isEmpty()) {
+            // A sleeping group elects no leader until it is asked for something.
+            return engine.read(ReadMode.LINEARIZABLE).thenApply(any -> Optional.empty());
+        }
+        return attempt(status.leader().get(), VIEW, Bytes.EMPTY, ConsensusError.Timeout.class);
     }
 
     @Override

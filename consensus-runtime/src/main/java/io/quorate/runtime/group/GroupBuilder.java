@@ -19,8 +19,7 @@ import java.util.function.LongSupplier;
 public final class GroupBuilder {
 
     final EngineContext context;
-    BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine;
-    Optional<Engines> engines = Optional.empty();
+    final BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine;
     Optional<SubmitLimits> submitLimits = Optional.empty();
     Optional<Path> backupFolder = Optional.empty();
     LongSupplier wallMillis = System::currentTimeMillis;
@@ -40,17 +39,14 @@ public final class GroupBuilder {
      * @param context as for {@link SwitchableEngine#create}, with the application's state machine
      */
     public static GroupBuilder of(EngineContext context, String firstEngine, Engines engines) {
-        GroupBuilder builder =
-                new GroupBuilder(
-                        context,
-                        (wrapped, chosen) ->
-                                SwitchableEngine.onLanes(
-                                        wrapped,
-                                        firstEngine,
-                                        engines,
-                                        chosen.blockingLanes("generations-" + context.group())));
-        builder.engines = Optional.of(engines);
-        return builder;
+        return new GroupBuilder(
+                context,
+                (wrapped, chosen) ->
+                        SwitchableEngine.onLanes(
+                                wrapped,
+                                firstEngine,
+                                engines,
+                                chosen.blockingLanes("generations-" + context.group())));
     }
 
     /** A group with the engine that {@code engine} creates. */

@@ -38,6 +38,11 @@ public record GroupView(
                         : Optional.empty());
     }
 
+    /** Whether the membership is decided. An engine shows a new one earlier, by its position. */
+    boolean isMembershipDecided() {
+        return membership.version() - generation.map(Generation::versions).orElse(0L) <= decided;
+    }
+
     /** What the replica knows of another member; empty for itself. */
     public Optional<EngineStatus.Peer> peer(NodeId id) {
         return peers.stream().filter(peer -> peer.id().equals(id)).findFirst();

@@ -89,7 +89,9 @@ final class Bootstrap {
     }
 
     private boolean mayFound() {
-        return !store.isReplacement() && (store.hasManyGroups() || isFounder);
+        return !store.isReplacement()
+                && store.record().awaited().isEmpty()
+                && (store.hasManyGroups() || isFounder);
     }
 
     /**

@@ -44,7 +44,12 @@ public final class PeerCalls implements AutoCloseable {
     private static final int ANSWER = 1;
     private static final int FAILURE = 2;
 
-    private static final long RESEND_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /**
+     * The pause before a request is sent again doubles: on a slow link, each copy gets an answer.
+     */
+    private static final long RESEND_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long RESEND_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
 
     /** More incoming messages are dropped, and their requests are sent again. */
     private static final int UNREAD_MAX = 256;
@@ -137,13 +142,16 @@ public final class PeerCalls implements AutoCloseable {
         if (answer == null) {
             return;
         }
-        long leftNanos = timeout.toNanos() - (lanes.nanoTime() - startNanos);
+        long waitedNanos = lanes.nanoTime() - startNanos;
+        long leftNanos = timeout.toNanos() - waitedNanos;
         if (leftNanos <= 0) {
             answer.completeExceptionally(new ConsensusError.Timeout(timeout).asException());
             return;
         }
         lanes.loopAfter(
-                Math.min(leftNanos, RESEND_NANOS),
+                Math.min(
+                        leftNanos,
+                        Math.min(RESEND_NANOS_MAX, Math.max(RESEND_NANOS_MIN, waitedNanos))),
                 () -> sendUntilAnswered(id, payload, startNanos, timeout));
         send(id.peer, REQUEST, payload);
     }

@@ -12,11 +12,13 @@ import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.rejoin.RejoinMessages.Chunk;
 import io.quorate.runtime.rejoin.RejoinMessages.Standing;
+import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.transfer.SnapshotSource;
 import java.util.Map;
@@ -40,6 +42,7 @@ public final class JoinPointSource implements AutoCloseable {
     private static final long IDLE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final SwitchableEngine engine;
+    private final ReplicaSessions sessions;
     private final Engines engines;
     private final HistoryGate gate;
     private final Lanes lanes;
@@ -50,15 +53,13 @@ public final class JoinPointSource implements AutoCloseable {
     private final Map<NodeId, JoinPoint> given = new ConcurrentHashMap<>();
 
     /**
+     * @param group has sessions, and an engine that can be changed
      * @param lanes its loop lane reads the disk; closed by {@link #close}
      */
-    public JoinPointSource(
-            EngineContext context,
-            SwitchableEngine engine,
-            Engines engines,
-            HistoryGate gate,
-            Lanes lanes) {
-        this.engine = engine;
+    public JoinPointSource(Group group, Engines engines, HistoryGate gate, Lanes lanes) {
+        EngineContext context = group.context();
+        this.engine = (SwitchableEngine) group.engine();
+        this.sessions = group.sessions().orElseThrow();
         this.engines = engines;
         this.gate = gate;
         this.lanes = lanes;
@@ -101,7 +102,7 @@ public final class JoinPointSource implements AutoCloseable {
         if (!standing(node, history).isLearner()) {
             throw invalid("node " + node + " is not a learner");
         }
-        return JoinPoint.take(engine, engines, node)
+        return JoinPoint.take(engine, engines, node, () -> sessions.proposeBlankFor(node))
                 .thenApply(
                         point -> {
                             LOG.info(

@@ -49,6 +49,8 @@ public final class Rejoin {
 
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final Duration CHUNK_TIMEOUT = Duration.ofMinutes(1);
+
     /** The leader writes a snapshot before it answers. */
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(10);
 
@@ -218,7 +220,7 @@ public final class Rejoin {
                             leader,
                             RejoinMessages.CHUNK,
                             new Chunk(snapshot.position(), offset).encode(),
-                            ANSWER_TIMEOUT);
+                            CHUNK_TIMEOUT);
             if (chunk.isEmpty()) {
                 throw new NotReceived("node " + leader.id() + " no longer has its snapshot");
             }

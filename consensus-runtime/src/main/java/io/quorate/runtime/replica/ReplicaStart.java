@@ -16,7 +16,6 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.generation.StoredEngines;
-import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
@@ -181,14 +180,7 @@ final class ReplicaStart {
     private void serveJoinPoints(Group group, HistoryGate gate, OpenParts parts) {
         if (factory instanceof SwitchableEngineFactory switchable) {
             Lanes lanes = Lanes.withThreads("rejoin-" + context.node());
-            parts.add(
-                            new JoinPointSource(
-                                    group.context(),
-                                    (SwitchableEngine) group.engine(),
-                                    switchable.engines(),
-                                    gate,
-                                    lanes))
-                    .start();
+            parts.add(new JoinPointSource(group, switchable.engines(), gate, lanes)).start();
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.runtime.session;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.MemberVersions;
@@ -18,6 +19,7 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -275,7 +277,15 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public CompletionStage<ProposalResult> proposeBlank() {
-        return running().proposer.proposeBlank();
+        return running().proposer.proposeBlank(Set.of());
+    }
+
+    /**
+     * As {@link #proposeBlank}, for a learner that joins again, and answers nothing until it has.
+     * Internal.
+     */
+    public CompletionStage<ProposalResult> proposeBlankFor(NodeId learner) {
+        return running().proposer.proposeBlank(Set.of(learner));
     }
 
     @Override

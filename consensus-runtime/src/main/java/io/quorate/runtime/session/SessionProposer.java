@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -52,7 +53,7 @@ final class SessionProposer {
 
     /** Proposes commands, and passes their encoded {@link Outcome}s to the callback. */
     void relay(Run commands, Consumer<Run> callback) {
-        propose(commands.bodies(), true)
+        propose(commands.bodies(), true, Set.of())
                 .thenAccept(results -> callback.accept(commands.answeredBy(outcomesOf(results))))
                 .exceptionally(
                         failure -> {
@@ -63,12 +64,16 @@ final class SessionProposer {
                         });
     }
 
-    CompletionStage<ProposalResult> proposeBlank() {
-        return propose(List.of(new SessionCommand.Blank().encode()), false)
+    /**
+     * @param unchecked members that need not show that they support the command
+     */
+    CompletionStage<ProposalResult> proposeBlank(Set<NodeId> unchecked) {
+        return propose(List.of(new SessionCommand.Blank().encode()), false, unchecked)
                 .thenApply(results -> results.get(0));
     }
 
-    private CompletionStage<List<ProposalResult>> propose(List<Bytes> commands, boolean needsRows) {
+    private CompletionStage<List<ProposalResult>> propose(
+            List<Bytes> commands, boolean needsRows, Set<NodeId> unchecked) {
         if (isChecked(needsRows)) {
             return proposeChecked(commands, needsRows);
         }
@@ -80,7 +85,8 @@ final class SessionProposer {
                             Optional<ConsensusError> obstacle =
                                     read instanceof ReadResult.Refused refused
                                             ? Optional.of(refused.error())
-                                            : obstacle(needsRows).map(ConsensusError.Invalid::new);
+                                            : obstacle(needsRows, unchecked)
+                                                    .map(ConsensusError.Invalid::new);
                             return obstacle.isPresent()
                                     ? CompletableFuture.completedStage(
                                             Collections.nCopies(
@@ -108,12 +114,17 @@ final class SessionProposer {
 
     /** Why the members do not allow the group's first session command; empty if they do. */
     Optional<String> obstacle(boolean needsRows) {
+        return obstacle(needsRows, Set.of());
+    }
+
+    private Optional<String> obstacle(boolean needsRows, Set<NodeId> unchecked) {
         if (isChecked(needsRows)) {
             return Optional.empty();
         }
         Membership members = engine.status().membership();
         clocks.poll(members, nanoTime.getAsLong());
         return members.members().stream()
+                .filter(member -> !unchecked.contains(member.id()))
                 .flatMap(member -> obstacleAt(member.id(), needsRows).stream())
                 .findFirst();
     }

@@ -79,7 +79,7 @@ class PeerCallsTest {
         assertThat(answer).isNotDone();
 
         isLost = envelope -> false;
-        lanes.pass(SECOND);
+        lanes.pass(2 * SECOND);
 
         assertThat(answer).isCompletedWithValue(Bytes.utf8("a"));
         assertThat(handled).hasSize(1);
