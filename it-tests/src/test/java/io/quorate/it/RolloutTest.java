@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.api.CommandFailedException;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.NodeId;
 import java.io.IOException;
@@ -58,6 +60,11 @@ class RolloutTest {
         return group.replica(id).versions();
     }
 
+    private static void lacksAtNode3(Throwable failure) {
+        ConsensusError error = ((ConsensusException) failure.getCause()).error();
+        assertThat(((ConsensusError.VersionLacking) error).members()).contains(NodeId.of(3));
+    }
+
     @ParameterizedTest
     @CsvSource({"raft, 0", "paxos, 1"})
     void aCommandIsRefusedUntilAllHaveItsVersionAndThenStopsAnOldReplica(String engine, int old)
@@ -65,14 +72,14 @@ class RolloutTest {
         create(engine, old);
         restart(1, 2);
         restart(2, 2);
-        assertThatThrownBy(() -> submit(1, "new")).hasMessageContaining("[3]");
+        assertThatThrownBy(() -> submit(1, "new")).satisfies(RolloutTest::lacksAtNode3);
 
         restart(3, 2);
         await("all to have version 2", () -> versionsAt(1).allHave(2));
         restart(3, old);
         assertThat(submit(3, "old")).isEqualTo("old");
         await("the rollback", () -> versionsAt(2).lacking(2).equals(List.of(NodeId.of(3))));
-        assertThatThrownBy(() -> submit(2, "new")).hasMessageContaining("[3]");
+        assertThatThrownBy(() -> submit(2, "new")).satisfies(RolloutTest::lacksAtNode3);
 
         restart(3, 2);
         assertThat(submit(3, "new")).isEqualTo("true");
@@ -104,7 +111,7 @@ class RolloutTest {
         List.of(1, 2).forEach(id -> start(id, 2));
 
         assertThat(submit(1, "hold a 0")).isEqualTo("false");
-        assertThatThrownBy(() -> submit(1, "new")).hasMessageContaining("[3]");
+        assertThatThrownBy(() -> submit(1, "new")).satisfies(RolloutTest::lacksAtNode3);
         assertThat(submit(2, "hold a 0")).isEqualTo("false");
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.Replica;
+import io.quorate.runtime.restore.Backups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,6 +83,25 @@ class TimersTest {
             assertThat(Long.parseLong(read[1])).isGreaterThan(before - 60_000);
             submit(group.replica(1), 1, "hold a 1");
             awaitEverywhere("a");
+        }
+    }
+
+    @Test
+    void aRestoredGroupHasTheTimersAndTheVersionOfItsBackup() throws IOException {
+        try (NodeCluster cluster = new NodeCluster(folder, 1, "inmemory", b -> b)) {
+            holds.put(1, new Holds(2));
+            Replica saved = cluster.node(1).add(7, cluster.members(1), holds.get(1));
+            List.of("new", "hold far 3600000", "hold a 1000").forEach(c -> submit(saved, 1, c));
+            Path file = folder.resolve("backup");
+            join(saved.admin().backup(file));
+
+            Backups.restoreGroup(file, 8, cluster.folder(1));
+            holds.put(1, new Holds(2));
+            Replica restored = cluster.node(1).add(8, cluster.members(1), holds.get(1));
+
+            awaitEverywhere("new", "a");
+            assertThat(submit(restored, 1, "release far")).isEqualTo("true");
+            assertThat(restored.versions().inUse()).isEqualTo(2);
         }
     }
 
