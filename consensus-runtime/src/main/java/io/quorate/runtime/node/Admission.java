@@ -120,7 +120,7 @@ final class Admission {
                 + founding.engine()
                 + " and the members "
                 + founding.members().stream().map(Member::id).toList()
-                + ". These are two groups, with separate data. Remove the wrong one; a founder then adds it like the others, and any other node joins";
+                + ", and from the same backup or none. These are two groups, with separate data. Remove the wrong one; a founder then adds it like the others, and any other node joins";
     }
 
     /**
