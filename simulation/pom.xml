@@ -78,6 +78,32 @@
       <artifactId>simulator-paxos</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- The server needs them at run time; here, only the simulated servers of the tests name them. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>admin-protocol</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-admin</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-buffer</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-common</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>testkit</artifactId>
