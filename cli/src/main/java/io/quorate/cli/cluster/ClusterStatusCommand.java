@@ -4,7 +4,6 @@ import io.quorate.admin.json.Json;
 import io.quorate.admin.json.StatusJson;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
-import io.quorate.cli.command.Failure;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.MemberHealth;
@@ -32,7 +31,7 @@ final class ClusterStatusCommand extends ClusterCommand {
     public Integer call() {
         NodeReplies nodes = NodeReplies.ask(endpoints().config(), false);
         if (nodes.replies().isEmpty()) {
-            throw Failure.nobodyAnswers();
+            throw nodes.whyNoReply();
         }
         Optional<Map.Entry<String, StatusReply>> leader =
                 nodes.replies().entrySet().stream()

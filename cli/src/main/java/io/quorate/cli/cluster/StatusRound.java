@@ -22,7 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Requests the status of the given nodes and of the members they list, within one timeout. */
+/**
+ * Requests the status of the given nodes and of the members they list, within one timeout. The
+ * members behind an application's admin port get a second one.
+ */
 final class StatusRound implements AutoCloseable {
 
     /**
@@ -61,6 +64,7 @@ final class StatusRound implements AutoCloseable {
         long begin = System.nanoTime();
         Set<String> next = new TreeSet<>(config.endpoints());
         boolean isDone = false;
+        boolean isRelayed = false;
         while (!next.isEmpty() || !isDone) {
             next.forEach(endpoint -> outcomes.put(endpoint, call(endpoint)));
             // Wait for the pending calls, for at most half of the remaining time, before calling
@@ -70,6 +74,13 @@ final class StatusRound implements AutoCloseable {
             allDone().completeOnTimeout(null, left().toNanos() / 2, TimeUnit.NANOSECONDS).join();
             isDone = allDone().isDone();
             next = uncalled();
+            if (!isRelayed
+                    && next.stream()
+                            .anyMatch(route -> NodeRoute.parse(route).behind().isPresent())) {
+                // These members could not be asked until their admin port had answered.
+                isRelayed = true;
+                time.restart();
+            }
         }
         NodeReplies nodes = known();
         Set<String> missed = nodes.missingMembers();

@@ -16,7 +16,7 @@ public final class SharedTimeout {
     private long begunNanos;
 
     /** Restarts the timeout with the next call. */
-    synchronized void restart() {
+    public synchronized void restart() {
         shared = true;
         running = false;
     }
