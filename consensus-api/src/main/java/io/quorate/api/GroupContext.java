@@ -50,10 +50,11 @@ public interface GroupContext {
     Optional<Instant> timer(String name);
 
     /**
-     * The highest version that a command has required so far, including the present one; 0 if there
-     * is none. No replica of a lower version gets this far, so code that changes what an older
-     * command does may depend on it. A state machine may also call this while it captures or loads
-     * a snapshot.
+     * The highest version that a command has required so far, including the present one; at least 1
+     * once the group has timers, and 0 before. No replica of a lower version gets this far, so code
+     * that changes what an older command does may depend on it. A state machine may also call this
+     * while it captures or loads a snapshot; a durable one loads the session rows first, as for
+     * {@link #snapshotVersion}.
      */
     int versionInUse();
 

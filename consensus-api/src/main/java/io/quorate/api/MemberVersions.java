@@ -11,7 +11,7 @@ import java.util.TreeMap;
  *
  * @param members the version that each present member has last announced, even if it is down now; 0
  *     if it declares none, or was never heard
- * @param inUse the highest version that a command has required; members below it cannot run
+ * @param inUse see {@link GroupContext#versionInUse}; members below it cannot run
  */
 public record MemberVersions(SortedMap<NodeId, Integer> members, int inUse) {
 

@@ -76,14 +76,14 @@ class RolloutTest {
 
         restart(3, 2);
         await("all to have version 2", () -> versionsAt(1).allHave(2));
-        restart(3, old);
+        restart(3, 1);
         assertThat(submit(3, "old")).isEqualTo("old");
         await("the rollback", () -> versionsAt(2).lacking(2).equals(List.of(NodeId.of(3))));
         assertThatThrownBy(() -> submit(2, "new")).satisfies(RolloutTest::lacksAtNode3);
 
         restart(3, 2);
         assertThat(submit(3, "new")).isEqualTo("true");
-        restart(3, old);
+        restart(3, 1);
         await("node 3 to stop", () -> group.replica(3).failure().isPresent());
         assertThat(group.replica(3).failure().orElseThrow().message())
                 .contains("requires version 2");
@@ -91,6 +91,19 @@ class RolloutTest {
 
         restart(3, 2);
         assertThat(join(group.replica(3).read(holds.get(3)::names))).containsExactly("new", "new");
+    }
+
+    @Test
+    void aReplicaThatDropsItsVersionStopsInsteadOfMissingATimer() throws IOException {
+        create("raft", 1);
+        restart(3, 0);
+        assertThat(submit(1, "hold a 3600000")).isEqualTo("true");
+        await("node 3 to stop", () -> group.replica(3).failure().isPresent());
+        assertThat(group.replica(3).failure().orElseThrow().message())
+                .contains("requires version 1");
+
+        restart(3, 1);
+        assertThat(submit(3, "release a")).isEqualTo("true");
     }
 
     @Test

@@ -1,10 +1,12 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +30,8 @@ final class Announcements {
     private final LongSupplier nanoTime;
     private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
     private volatile long peersKeyBytes = Long.MAX_VALUE;
+    private volatile List<Member> members = List.of();
+    private volatile boolean hasHeardAll;
 
     Announcements(NodeId self, int ownVersion, LongSupplier ownKeyBytes, LongSupplier nanoTime) {
         this.self = self;
@@ -48,18 +52,35 @@ final class Announcements {
                 in.hasRemaining()
                         ? new Heard(in.getInt(), in.getLong(), now)
                         : new Heard(0, 0, now));
-        updateKeyBytes();
+        update();
+    }
+
+    /** Names the members that {@link #hasHeardAll} is about. */
+    void expect(List<Member> present) {
+        if (!present.equals(members)) {
+            members = present;
+            update();
+        }
     }
 
     /** Forgets former members. */
-    synchronized void retain(Membership members) {
-        heard.keySet().removeIf(peer -> !members.contains(peer));
-        updateKeyBytes();
+    synchronized void retain(Membership present) {
+        heard.keySet().removeIf(peer -> !present.contains(peer));
+        update();
     }
 
-    private void updateKeyBytes() {
+    private synchronized void update() {
         peersKeyBytes =
                 heard.values().stream().map(Heard::keyBytes).reduce(Long.MAX_VALUE, Math::min);
+        hasHeardAll =
+                !members.isEmpty()
+                        && members.stream()
+                                .map(Member::id)
+                                .allMatch(id -> id.equals(self) || heard.containsKey(id));
+    }
+
+    boolean hasHeardAll() {
+        return hasHeardAll;
     }
 
     /** The heap that each known member can spare for idempotency keys. */

@@ -35,7 +35,7 @@ final class Deduplicator {
         List<Bytes> execute(List<Decision> decisions);
 
         /** Is called when the group gets its first rows, before any later command is executed. */
-        default void onFirstSession(long position) {}
+        default void onFirstRows(long position) {}
     }
 
     private final SessionRows rows;
@@ -142,7 +142,7 @@ final class Deduplicator {
         ContextCommand command = ContextCommand.decode(decision.command());
         if (command instanceof ContextCommand.Announce announce) {
             begin(announce.timeMillis(), decision.position(), state);
-            context.announce(announce);
+            context.announce(announce, decision.position());
             return Bytes.EMPTY;
         }
         Invariant.check(
@@ -181,7 +181,7 @@ final class Deduplicator {
     /** Advances the time for a command that may be the first to leave rows. */
     private void begin(long millis, long position, State state) {
         if (!isInUse()) {
-            state.onFirstSession(position);
+            state.onFirstRows(position);
         }
         advance(Math.max(1, millis));
     }
@@ -202,7 +202,7 @@ final class Deduplicator {
                     timeMillis,
                     sessions.nowMillis());
             timeMillis = sessions.nowMillis();
-            rows.putTime(sessions.nowMillis(), context.versions().hasBegun());
+            rows.putTime(sessions.nowMillis(), context.needsContext());
         }
     }
 
@@ -318,11 +318,10 @@ final class Deduplicator {
      */
     Iterable<Map.Entry<Bytes, Bytes>> captureRows() {
         List<Map.Entry<Bytes, Bytes>> captured = new ArrayList<>();
-        boolean needsContext = context.versions().hasBegun() || context.own().oldestReader() > 0;
         captured.add(
                 Map.entry(
                         SessionRows.TIME_KEY,
-                        SessionRows.encodeTime(sessions.nowMillis(), needsContext)));
+                        SessionRows.encodeTime(sessions.nowMillis(), context.needsContext())));
         for (SessionTable.Session session : sessions.sessions()) {
             captured.add(Map.entry(SessionRows.sessionKey(session.id()), session.encode()));
             session.forEachOutcome(
@@ -366,6 +365,7 @@ final class Deduplicator {
                 SessionRows.KEY,
                 (key, value) -> keys.load(SessionRows.packedKeyOf(key, value)));
         packedKeys.forEach(keys::load);
+        keys.onLoaded();
         timeMillis = sessions.nowMillis();
         context.load(stored);
     }

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Adds sessions to a state machine on disk. That state machine commits the {@link SessionRows}
@@ -96,9 +98,18 @@ final class DurableSessions implements StateMachine {
         Map<Bytes, Optional<Bytes>> changes = rows.takeChanges();
         if (hasOtherWriter) {
             changes.put(SessionRows.WRITER_KEY, context.own().encode());
+            changes.put(SessionRows.TIME_KEY, timeRow());
             hasOtherWriter = false;
         }
         state.commit(position, changes);
+    }
+
+    /** Its format depends on the writer, and keeps out a build without versions even at time 0. */
+    private Optional<Bytes> timeRow() {
+        return deduplicator.isInUse() || context.needsContext()
+                ? Optional.of(
+                        SessionRows.encodeTime(deduplicator.timeMillis(), context.needsContext()))
+                : Optional.empty();
     }
 
     private List<Bytes> execute(List<Decision> decisions) {
@@ -129,7 +140,7 @@ final class DurableSessions implements StateMachine {
         if (snapshot.rows().isEmpty()) {
             // The rows are within the state, so one that is too new is refused only afterwards,
             // and again at each start.
-            context.restore(state::sessionRows, () -> state.restore(position, snapshot.state()));
+            context.restore(versionRows(), () -> state.restore(position, snapshot.state()));
         } else {
             // The snapshot has session rows in front of the state, so it dates from before the
             // application became a DurableStateMachine. First record durably that the state depends
@@ -150,6 +161,14 @@ final class DurableSessions implements StateMachine {
         }
         loadRows();
         deduplicator.onPlainCommands();
+    }
+
+    /** The rows about versions, read only once, since they come with millions of others. */
+    private Supplier<Map<Bytes, Bytes>> versionRows() {
+        AtomicReference<Map<Bytes, Bytes>> known = new AtomicReference<>();
+        return () ->
+                known.updateAndGet(
+                        read -> read != null ? read : SessionRows.ofVersions(state.sessionRows()));
     }
 
     /** Does nothing: the application owns its state machine. */

@@ -27,7 +27,7 @@ final class IdempotencyKeys {
     private static final int DEFAULT_COUNT_MIN = 1_000_000;
 
     private final SessionRows rows;
-    private final KeyHeap heap = new KeyHeap();
+    private final KeyHeap heap;
     private KeyIndex byName = new KeyIndex();
     private PriorityQueue<byte[]> byDeadline = new PriorityQueue<>(UsedKey::compare);
 
@@ -37,8 +37,12 @@ final class IdempotencyKeys {
     private long packedBytes;
     private volatile int bytesPerKey = OVERHEAD_BYTES;
 
+    /** The limit in the last applied command; after a load, a little more than the loaded keys. */
+    private volatile int lastCountMax;
+
     IdempotencyKeys(SessionRows rows) {
         this.rows = rows;
+        this.heap = new KeyHeap(rows.isDurable());
     }
 
     KeyHeap heap() {
@@ -48,15 +52,22 @@ final class IdempotencyKeys {
     /**
      * The limit that a new command carries. Any thread may call this.
      *
-     * @param spareBytes what every member can spare; this lowers only the default
+     * @param spareBytes what every member that was heard can spare; this lowers only the default
+     * @param hasHeardAll if not, the default does not rise. Nor does it fall for that reason, which
+     *     would refuse all new keys of a busy group while a member is down
      */
-    int countMax(SubmitLimits limits, long spareBytes) {
-        return limits.keysMax() == SubmitLimits.DEFAULT.keysMax()
-                ? (int)
-                        Math.min(
-                                limits.keysMax(),
-                                Math.max(DEFAULT_COUNT_MIN, spareBytes / bytesPerKey))
-                : limits.keysMax();
+    int countMax(SubmitLimits limits, long spareBytes, boolean hasHeardAll) {
+        if (limits.keysMax() != SubmitLimits.DEFAULT.keysMax()) {
+            return limits.keysMax();
+        }
+        long fitting = Math.min(limits.keysMax(), spareBytes / bytesPerKey);
+        return (int)
+                Math.max(
+                        DEFAULT_COUNT_MIN, hasHeardAll ? fitting : Math.min(fitting, lastCountMax));
+    }
+
+    void onLoaded() {
+        lastCountMax = size() + size() / 8;
     }
 
     void clear() {
@@ -109,6 +120,7 @@ final class IdempotencyKeys {
     /** Returns the encoded outcome for a key. Only the key's first use calls {@code execute}. */
     Bytes executeOnce(
             SessionCommand.Key key, Bytes command, long nowMillis, Supplier<Bytes> execute) {
+        lastCountMax = key.keysMax();
         int checksum = checksum(command);
         byte[] packed = byName.get(key.name());
         if (packed != null) {

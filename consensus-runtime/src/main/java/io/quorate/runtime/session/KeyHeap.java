@@ -15,11 +15,19 @@ final class KeyHeap {
 
     private static final AtomicLong ALL_BYTES = new AtomicLong();
 
+    /** A state on disk returns all keys as rows, which take about twice their packed size again. */
+    private static final int DURABLE_WEIGHT = 3;
+
     private final AtomicLong ownBytes = new AtomicLong();
+    private final int weight;
+
+    KeyHeap(boolean isDurable) {
+        this.weight = isDurable ? DURABLE_WEIGHT : 1;
+    }
 
     /** Records how much the group's keys take. */
     void set(long bytes) {
-        long rounded = bytes - bytes % UNIT_BYTES;
+        long rounded = weight * bytes / UNIT_BYTES * UNIT_BYTES;
         if (rounded != ownBytes.get()) {
             ALL_BYTES.addAndGet(rounded - ownBytes.getAndSet(rounded));
         }
@@ -27,6 +35,6 @@ final class KeyHeap {
 
     /** How much the group's keys may take, beside those of the other groups. */
     long spareBytes() {
-        return Math.max(0, BYTES_MAX - ALL_BYTES.get() + ownBytes.get());
+        return Math.max(0, BYTES_MAX - ALL_BYTES.get() + ownBytes.get()) / weight;
     }
 }

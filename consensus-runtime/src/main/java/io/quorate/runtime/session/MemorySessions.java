@@ -69,7 +69,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     }
 
     @Override
-    public void onFirstSession(long position) {
+    public void onFirstRows(long position) {
         marker.accept(position);
     }
 

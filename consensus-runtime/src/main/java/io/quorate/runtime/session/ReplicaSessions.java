@@ -223,15 +223,16 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                 name == null
                         ? null
                         : new SessionCommand.Key(
-                                limits.keyLifetime().toMillis(),
-                                deduplicator
-                                        .keys()
-                                        .countMax(limits, clocks.announcements().keyBytesMin()),
-                                Bytes.utf8(name));
+                                limits.keyLifetime().toMillis(), keysMax(), Bytes.utf8(name));
         ConsensusError problem = problemOf(key, command);
         return problem == null
                 ? running().versioning.submit(key, command, running().submitter)
                 : CompletableFuture.failedFuture(problem.asException());
+    }
+
+    private int keysMax() {
+        Announcements heard = clocks.announcements();
+        return deduplicator.keys().countMax(limits, heard.keyBytesMin(), heard.hasHeardAll());
     }
 
     private @Nullable ConsensusError problemOf(SessionCommand.@Nullable Key key, Bytes command) {

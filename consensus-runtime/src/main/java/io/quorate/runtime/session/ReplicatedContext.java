@@ -89,6 +89,11 @@ final class ReplicatedContext implements GroupContext {
         return versions;
     }
 
+    /** Whether a build without versions must refuse the stored rows. */
+    boolean needsContext() {
+        return versions.hasBegun() || own.oldestReader() > 0;
+    }
+
     long firstDueMillis() {
         return firstDueMillis;
     }
@@ -154,7 +159,9 @@ final class ReplicatedContext implements GroupContext {
         latestMillis = Math.min(millis, MILLIS_MAX);
     }
 
-    void announce(ContextCommand.Announce announce) {
+    /** Stops a replica without a version, which would miss the timers that are set from here on. */
+    void announce(ContextCommand.Announce announce, long at) {
+        own.require(1, "the command at position " + at);
         store(versions.with(announce.versions()));
     }
 
@@ -174,7 +181,6 @@ final class ReplicatedContext implements GroupContext {
 
     /** Fires timers that are due. One may set or cancel another, so they are taken one by one. */
     void fire(int countMax, long at) {
-        require(1, at);
         long now = timeMillis.getAsLong();
         for (int i = 0; i < countMax && timers.firstDueMillis() <= now; i++) {
             Bytes name = timers.takeFirst(now);

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The stored form of sessions, idempotency keys, timers and versions, and the rows that have
@@ -62,6 +64,10 @@ final class SessionRows implements SessionTable.Changes {
         this.tracksChanges = tracksChanges;
     }
 
+    boolean isDurable() {
+        return tracksChanges;
+    }
+
     static Bytes sessionKey(long id) {
         return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES).put(SESSION).putLong(id).array());
     }
@@ -101,6 +107,13 @@ final class SessionRows implements SessionTable.Changes {
                         visitor.accept(key, value);
                     }
                 });
+    }
+
+    /** The rows of the {@link VersionTable} and the {@link StateVersion} among stored ones. */
+    static Map<Bytes, Bytes> ofVersions(Map<Bytes, Bytes> stored) {
+        return Stream.of(VERSIONS_KEY, WRITER_KEY)
+                .filter(stored::containsKey)
+                .collect(Collectors.toMap(key -> key, stored::get));
     }
 
     /** The group's time in stored rows; 0 if it has none. */

@@ -112,8 +112,7 @@ final class Stamper {
     }
 
     /**
-     * Begins the group's table, if it can have one now. As with the first session, a member that is
-     * down is no obstacle in a group that has applied no commands yet.
+     * Begins the group's table, if it can have one now.
      *
      * @return what commands must wait for; empty if the group goes on without a table
      */
@@ -122,24 +121,30 @@ final class Stamper {
             read(status.epoch());
             return Optional.of("a majority to confirm its state");
         }
-        if (!exchange.haveAllDeclared(status)) {
-            if (deduplicator.isInUse() || deduplicator.hasPlainCommands()) {
-                return Optional.empty();
-            }
-            clocks.ask(status.membership(), nanoTime.getAsLong());
-            List<NodeId> members = status.membership().members().stream().map(Member::id).toList();
-            if (members.stream().anyMatch(id -> exchange.freshVersionOf(id).orElse(1) == 0)) {
-                return Optional.empty();
-            }
-            for (NodeId peer : clocks.connected()) {
-                if (members.contains(peer) && exchange.freshVersionOf(peer).isEmpty()) {
-                    return Optional.of(
-                            "the version of node "
-                                    + peer
-                                    + "; start the group there, or remove it");
-                }
+        if (exchange.haveAllDeclared(status)) {
+            return record(status);
+        }
+        boolean isNewGroup = !deduplicator.isInUse() && !deduplicator.hasPlainCommands();
+        return isNewGroup ? beginTableOfNewGroup(status) : Optional.empty();
+    }
+
+    /** As with the first session, a founder that is down is no obstacle. */
+    private Optional<String> beginTableOfNewGroup(EngineStatus status) {
+        clocks.ask(status.membership(), nanoTime.getAsLong());
+        List<NodeId> members = status.membership().members().stream().map(Member::id).toList();
+        if (members.stream().anyMatch(id -> exchange.freshVersionOf(id).orElse(1) == 0)) {
+            return Optional.empty();
+        }
+        for (NodeId peer : clocks.connected()) {
+            if (members.contains(peer) && exchange.freshVersionOf(peer).isEmpty()) {
+                return Optional.of(
+                        "the version of node " + peer + "; start the group there, or remove it");
             }
         }
+        return record(status);
+    }
+
+    private Optional<String> record(EngineStatus status) {
         exchange.record(status);
         return Optional.of("a majority to record the members' versions");
     }

@@ -65,7 +65,7 @@ final class VersionExchange {
     }
 
     void onTableChanged() {
-        if (context.own().isDeclared() || context.versions().hasBegun()) {
+        if (context.own().isDeclared()) {
             alarm.ringWithin(0);
         }
     }

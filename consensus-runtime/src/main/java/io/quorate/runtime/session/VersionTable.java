@@ -14,22 +14,28 @@ import java.util.TreeMap;
 /**
  * What the log says about the versions of a group's state machines.
  *
- * @param hasBegun whether an {@link ContextCommand.Announce} was applied. Until then, the group
- *     writes nothing that a build without versions cannot read
- * @param inUse the highest version that a command has required. An announcement binds no member, so
- *     one may roll back as far as this
+ * @param inUse the highest version that a command has required, and at least 1 once the table has
+ *     begun. A member may roll back as far as this
  * @param announced the members' versions, without those that are 0
  */
-record VersionTable(boolean hasBegun, int inUse, SortedMap<NodeId, Integer> announced) {
+record VersionTable(int inUse, SortedMap<NodeId, Integer> announced) {
 
-    static final VersionTable NONE = new VersionTable(false, 0, Collections.emptySortedMap());
+    static final VersionTable NONE = new VersionTable(0, Collections.emptySortedMap());
 
     /** The table in stored rows. */
     static VersionTable of(Map<Bytes, Bytes> rows) {
         Bytes row = rows.get(SessionRows.VERSIONS_KEY);
         return row == null
                 ? NONE
-                : Fields.read(row, in -> new VersionTable(true, in.readInt(), readVersions(in)));
+                : Fields.read(row, in -> new VersionTable(in.readInt(), readVersions(in)));
+    }
+
+    /**
+     * Whether an {@link ContextCommand.Announce} was applied. Until then, the group writes nothing
+     * that a build without versions cannot read.
+     */
+    boolean hasBegun() {
+        return inUse > 0;
     }
 
     int versionOf(NodeId member) {
@@ -40,11 +46,11 @@ record VersionTable(boolean hasBegun, int inUse, SortedMap<NodeId, Integer> anno
         SortedMap<NodeId, Integer> next = new TreeMap<>(announced);
         next.putAll(changes);
         next.values().removeIf(version -> version == 0);
-        return new VersionTable(true, inUse, next);
+        return new VersionTable(Math.max(1, inUse), next);
     }
 
     VersionTable using(int version) {
-        return new VersionTable(true, version, announced);
+        return new VersionTable(version, announced);
     }
 
     Bytes encode() {

@@ -101,7 +101,8 @@ class Alarms implements VersionedStateMachine {
 
     /** The same, storing the rows itself. */
     static final class Durable extends Alarms implements DurableStateMachine {
-        private final Map<Bytes, Bytes> rows = new HashMap<>();
+        final Map<Bytes, Bytes> rows = new HashMap<>();
+        int reads;
 
         Durable(int version, int oldestReader) {
             super(version, oldestReader);
@@ -120,6 +121,7 @@ class Alarms implements VersionedStateMachine {
 
         @Override
         public Map<Bytes, Bytes> sessionRows() {
+            reads++;
             return rows;
         }
 

@@ -3,12 +3,14 @@ package io.quorate.runtime.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.SubmitLimits;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -59,11 +61,35 @@ class IdempotencyKeysTest {
     @Test
     void theDefaultLimitFitsTheSmallestHeapAndTheResults() {
         keys.load(new UsedKey(Bytes.wrap(new byte[36]), 1, 0, Bytes.wrap(new byte[6])).pack());
-        assertThat(keys.countMax(SubmitLimits.DEFAULT, 500_000_000)).isEqualTo(5_000_000);
-        assertThat(keys.countMax(SubmitLimits.DEFAULT, Long.MAX_VALUE)).isEqualTo(20_000_000);
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, 500_000_000, true)).isEqualTo(5_000_000);
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, Long.MAX_VALUE, true)).isEqualTo(20_000_000);
 
         keys.load(new UsedKey(Bytes.utf8("k"), 1, 0, Bytes.wrap(new byte[341])).pack());
-        assertThat(keys.countMax(SubmitLimits.DEFAULT, 500_000_000)).isEqualTo(2_000_000);
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, 500_000_000, true)).isEqualTo(2_000_000);
+    }
+
+    @Test
+    void whileAMemberIsUnheardTheDefaultLimitStaysAsItWas() {
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, Long.MAX_VALUE, false)).isEqualTo(1_000_000);
+
+        SessionCommand.Key key = new SessionCommand.Key(1, 3_000_000, Bytes.utf8("k"));
+        keys.executeOnce(key, Bytes.EMPTY, 1, () -> Bytes.EMPTY);
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, Long.MAX_VALUE, false)).isEqualTo(3_000_000);
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, 0, false)).isEqualTo(1_000_000);
+    }
+
+    @Test
+    void aNewMemberIsUnheardUntilItAnswers() {
+        Announcements heard = new Announcements(NodeId.of(1), 0, () -> 0, () -> 0);
+        Member self = Member.voter(NodeId.of(1), "n1");
+        assertThat(heard.hasHeardAll()).isFalse();
+        heard.expect(List.of(self));
+        assertThat(heard.hasHeardAll()).isTrue();
+
+        heard.expect(List.of(self, Member.voter(NodeId.of(2), "n2")));
+        assertThat(heard.hasHeardAll()).isFalse();
+        heard.read(NodeId.of(2), ByteBuffer.allocate(0));
+        assertThat(heard.hasHeardAll()).isTrue();
     }
 
     @Test
@@ -80,12 +106,24 @@ class IdempotencyKeysTest {
     }
 
     @Test
+    void keysOnDiskAlsoCountAsTheRowsThatAStartLoads() {
+        long alone = keys.heap().spareBytes();
+        IdempotencyKeys onDisk = new IdempotencyKeys(new SessionRows(true));
+        assertThat(onDisk.heap().spareBytes()).isEqualTo(alone / 3);
+
+        onDisk.load(new UsedKey(Bytes.utf8("k"), 1, 0, Bytes.wrap(new byte[1 << 20])).pack());
+        assertThat(keys.heap().spareBytes()).isEqualTo(alone - (3 << 20));
+        onDisk.clear();
+    }
+
+    @Test
     void besideAnOlderBuildOnlyAChosenLimitExceedsAMillion() {
         Announcements heard = new Announcements(NodeId.of(1), 0, () -> Long.MAX_VALUE, () -> 0);
         heard.read(NodeId.of(2), ByteBuffer.allocate(0));
         SubmitLimits chosen = SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 3_000_000);
 
-        assertThat(keys.countMax(SubmitLimits.DEFAULT, heard.keyBytesMin())).isEqualTo(1_000_000);
-        assertThat(keys.countMax(chosen, heard.keyBytesMin())).isEqualTo(3_000_000);
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, heard.keyBytesMin(), true))
+                .isEqualTo(1_000_000);
+        assertThat(keys.countMax(chosen, heard.keyBytesMin(), true)).isEqualTo(3_000_000);
     }
 }

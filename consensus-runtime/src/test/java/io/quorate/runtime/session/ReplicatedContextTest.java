@@ -117,9 +117,15 @@ class ReplicatedContextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void anOlderStateMachineStopsBeforeItSeesTheCommand(int version) {
-        use(new Alarms(version, 0));
+    @ValueSource(booleans = {false, true})
+    void aStateMachineWithoutAVersionStopsWhereTimersBegin(boolean isDurable) throws IOException {
+        use(alarms(isDurable, 0, 0));
+        assertThatThrownBy(() -> apply(ANNOUNCE.encode()))
+                .hasMessageContaining("position 1 requires version 1");
+    }
+
+    @Test
+    void anOlderStateMachineStopsBeforeItSeesTheCommand() {
         apply(ANNOUNCE.encode());
 
         assertThatThrownBy(() -> apply(new Requiring(2, Bytes.utf8("a")).encode()))
@@ -137,9 +143,9 @@ class ReplicatedContextTest {
         byte[] used = snapshot();
 
         restore(alarms(isDurable, 1, 0), unused);
-        assertThat(state.loaded).isEqualTo("written by 2, in use 0");
+        assertThat(state.loaded).isEqualTo("written by 2, in use 1");
         restore(alarms(isDurable, 3, 0), snapshot());
-        assertThat(state.loaded).isEqualTo("written by 1, in use 0");
+        assertThat(state.loaded).isEqualTo("written by 1, in use 1");
         restore(alarms(isDurable, 3, 0), used);
         assertThat(state.loaded).isEqualTo("written by 2, in use 2");
         assertThatThrownBy(() -> restore(alarms(isDurable, 1, 0), used))
@@ -155,6 +161,29 @@ class ReplicatedContextTest {
         assertThatThrownBy(() -> restore(new Alarms.Durable(1, 0), snapshot))
                 .hasMessageContaining("requires version 2");
         assertThatThrownBy(() -> use(state)).hasMessageContaining("requires version 2");
+    }
+
+    /** Release 0.3.0 ignores the writer's row, and refuses only a time row of format 2. */
+    @Test
+    void aStateOnDiskThatNeedsAVersionHasAFormatThatOlderBuildsRefuse() {
+        Alarms.Durable durable = new Alarms.Durable(2, 2);
+        use(durable);
+        apply(Bytes.utf8("a"));
+        assertThat(durable.rows.get(SessionRows.TIME_KEY))
+                .isEqualTo(SessionRows.encodeTime(0, true));
+
+        apply(new SessionCommand.Open(1_000, 1_000).encode());
+        assertThat(durable.rows.get(SessionRows.TIME_KEY))
+                .isEqualTo(SessionRows.encodeTime(1_000, true));
+    }
+
+    @Test
+    void aRestoreOnDiskReadsTheRowsOnceForAllQuestions() throws IOException {
+        use(new Alarms.Durable(1, 0));
+        Alarms.Durable durable = new Alarms.Durable(1, 0);
+        restore(durable, snapshot());
+
+        assertThat(durable.reads).as("at the start, during the restore, and after it").isEqualTo(3);
     }
 
     @Test
@@ -183,7 +212,7 @@ class ReplicatedContextTest {
                         mark
                                 + ("0000000174" + "0000000902" + time)
                                 + writer
-                                + ("0000000176" + "0000000e" + "00000000" + members)
+                                + ("0000000176" + "0000000e" + "00000001" + members)
                                 + ("000000026161" + "00000020" + "0000000000000002")
                                 + (due + "7fffffffffffffff" + due)
                                 + "ffffffff");
