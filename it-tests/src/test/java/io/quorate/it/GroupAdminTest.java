@@ -14,6 +14,7 @@ import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.ProposalResult;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.Storage;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,14 +159,25 @@ class GroupAdminTest {
                         builder ->
                                 isPlain.get()
                                         ? builder.engineFactory(EngineProvider::create)
+                                                .engine("raft", Map.of("priority", "0"))
                                         : builder)) {
             group.start(1, 3);
             GroupAdmin admin = group.replica(1).admin();
-            join(admin.transferLeadership(NodeId.of(1)));
+
             isPlain.set(true);
             group.start(2);
             isPlain.set(false);
-            join(group.replica(1).propose(Bytes.utf8("a")));
+            await(
+                    () ->
+                            Stream.of(1, 3)
+                                    .anyMatch(
+                                            id ->
+                                                    !(join(
+                                                                    group.replica(id)
+                                                                            .propose(
+                                                                                    Bytes.utf8(
+                                                                                            "a")))
+                                                            instanceof ProposalResult.Refused)));
             assertThat(group.commandsAt(2)).containsExactly("a");
             group.stop(3);
             join(admin.demote(THREE));
@@ -214,10 +227,16 @@ class GroupAdminTest {
     }
 
     @Test
-    void mistakesAreRefusedAndChangeNothing() throws Exception {
+    void leadershipMovesAndMistakesChangeNothing() throws Exception {
         try (ReplicaGroup group = group("raft", "thrift")) {
             group.start(1, 2);
             GroupAdmin admin = atFollower(group);
+
+            // A new leader knows no successor until its followers have answered.
+            long epoch = group.replica(1).engine().status().epoch();
+            join(admin.transferLeadership());
+            join(admin.transferLeadership());
+            await(() -> group.replica(1).engine().status().epoch() >= epoch + 2);
 
             assertRefused(admin.promote(NodeId.of(9)), "node 9 is not a member");
             assertRefused(

@@ -247,6 +247,7 @@ class ManualTest {
                         ProtocolCore.class,
                         ConfigReader.class,
                         StatusReply.class,
+                        StatusReply.class,
                         StatusReply.class.getSuperclass())
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation().getPath())
                 .collect(Collectors.joining(File.pathSeparator));

@@ -1,5 +1,6 @@
 package com.example.bank;
 
+import io.quorate.api.CanonicalState;
 import io.quorate.api.Codec;
 import io.quorate.api.TypedStateMachine;
 import java.io.DataInputStream;
@@ -11,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** The balances. Only the account "bank" may be overdrawn, so all money comes from it. */
 @Component
-final class Accounts extends TypedStateMachine<Transfer, Long> {
+final class Accounts extends TypedStateMachine<Transfer, Long> implements CanonicalState {
     private final Map<String, Long> balances = new TreeMap<>();
 
     Accounts() {
@@ -36,6 +37,15 @@ final class Accounts extends TypedStateMachine<Transfer, Long> {
     @Override
     protected void save(DataOutputStream out) throws IOException {
         out.writeInt(balances.size());
+        for (Map.Entry<String, Long> account : balances.entrySet()) {
+            out.writeUTF(account.getKey());
+            out.writeLong(account.getValue());
+        }
+    }
+
+    @Override
+    public void writeCanonical(DataOutputStream out) throws IOException {
+        // A TreeMap is always in the same order. A HashMap would have to be sorted first.
         for (Map.Entry<String, Long> account : balances.entrySet()) {
             out.writeUTF(account.getKey());
             out.writeLong(account.getValue());
