@@ -93,7 +93,7 @@ class TimerCheckTest {
 
     private static void check(Supplier<Holds> machines) {
         StateMachineCheck.of(machines, random -> new Hold("seat-" + random.nextInt(40)))
-                .check(1, 2);
+                .check(12, 2);
     }
 
     @Test
