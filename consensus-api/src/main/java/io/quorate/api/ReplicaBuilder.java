@@ -1,8 +1,10 @@
 package io.quorate.api;
 
 import io.quorate.api.ProviderChoice.Part;
+import io.quorate.api.support.DigestInterval;
 import io.quorate.api.support.OpenParts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,7 @@ public final class ReplicaBuilder {
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TransportLimits.DEFAULT;
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
+    private Duration digestInterval = DigestInterval.MIN;
     private Optional<AdminChoice> admin = Optional.empty();
 
     ReplicaBuilder(NodeId self, List<Member> members, Path folder, StateMachine stateMachine) {
@@ -132,6 +135,18 @@ public final class ReplicaBuilder {
         return this;
     }
 
+    /**
+     * Sets the least time between two comparisons of the replicas' states that this replica begins
+     * by itself, 5 s by default. With {@link Duration#ZERO}, it begins none. It still answers its
+     * peers, so give all replicas the same value. {@link GroupAdmin#digest} works in any case.
+     *
+     * @throws IllegalArgumentException unless the interval is zero, or from 5 s to 10 years
+     */
+    public ReplicaBuilder digestInterval(Duration interval) {
+        digestInterval = DigestInterval.checked(interval);
+        return this;
+    }
+
     /** As {@link #admin(String, Map)}, with the default settings: for this machine only. */
     public ReplicaBuilder admin(String address) {
         return admin(address, Map.of());
@@ -193,7 +208,8 @@ public final class ReplicaBuilder {
                         connector(transports, engines.provider().protocolVersion()),
                         engineLimits,
                         submitLimits,
-                        List.copyOf(listeners));
+                        List.copyOf(listeners),
+                        digestInterval);
         return OpenParts.open(parts -> open(plan, parts));
     }
 

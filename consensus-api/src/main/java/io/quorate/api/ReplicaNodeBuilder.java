@@ -1,8 +1,10 @@
 package io.quorate.api;
 
 import io.quorate.api.ProviderChoice.Part;
+import io.quorate.api.support.DigestInterval;
 import io.quorate.api.support.OpenParts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,7 @@ public final class ReplicaNodeBuilder {
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TRANSPORT_LIMITS;
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
+    private Duration digestInterval = DigestInterval.MIN;
     private Optional<AdminChoice> admin = Optional.empty();
     private NodeLimits nodeLimits = NodeLimits.DEFAULT;
     private boolean balancesLeaders = true;
@@ -143,6 +146,12 @@ public final class ReplicaNodeBuilder {
         return this;
     }
 
+    /** As {@link ReplicaBuilder#digestInterval}, for each group. */
+    public ReplicaNodeBuilder digestInterval(Duration interval) {
+        digestInterval = DigestInterval.checked(interval);
+        return this;
+    }
+
     /** As {@link #admin(String, Map)}, with the default settings: for this machine only. */
     public ReplicaNodeBuilder admin(String address) {
         return admin(address, Map.of());
@@ -207,7 +216,8 @@ public final class ReplicaNodeBuilder {
                         submitLimits,
                         nodeLimits,
                         balancesLeaders,
-                        removedGroups);
+                        removedGroups,
+                        digestInterval);
         return OpenParts.open(
                 parts -> {
                     Optional<AdminPortProvider.Port> port =

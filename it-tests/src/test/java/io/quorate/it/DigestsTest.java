@@ -12,12 +12,19 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateComparison;
+import io.quorate.api.TypedStateMachine;
 import io.quorate.it.ReplicaGroup.Journal;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +98,76 @@ class DigestsTest {
             }
             assertThat(result.join().differing()).containsExactly(NodeId.of(3));
             assertThat(group.replica(3).failure()).isEmpty();
+        }
+    }
+
+    /** Calls a hook in each command and each save. */
+    private static final class Hooked extends TypedStateMachine<String, String> {
+        volatile Runnable hook;
+
+        Hooked(Runnable hook) {
+            super(Codec.STRING, Codec.STRING);
+            this.hook = hook;
+        }
+
+        @Override
+        protected String execute(String command) {
+            hook.run();
+            return command;
+        }
+
+        @Override
+        protected void save(DataOutputStream out) {
+            hook.run();
+        }
+
+        @Override
+        protected void load(DataInputStream in) {}
+    }
+
+    private ReplicaGroup comparedOnRequest() throws IOException {
+        return new ReplicaGroup(
+                folder, "raft", "inmemory", builder -> builder.digestInterval(Duration.ZERO));
+    }
+
+    @Test
+    void idleStateIsSavedOnTheThreadThatAppliesCommands() throws Exception {
+        List<Thread> callers = new CopyOnWriteArrayList<>();
+        Hooked state = new Hooked(() -> callers.add(Thread.currentThread()));
+        try (ReplicaGroup group = comparedOnRequest()) {
+            group.start(1, state);
+            group.start(2, new Hooked(() -> {}));
+            join(group.replica(1).typed(state).submit("a"));
+            join(group.replica(1).admin().digest());
+
+            assertThat(callers).hasSizeGreaterThan(1).containsOnly(callers.get(0));
+        }
+    }
+
+    @Test
+    void saveThatHangsInADigestIsAConcernAndKeepsTheReplicaFromStartingAgain() throws Exception {
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        Hooked state = new Hooked(() -> {});
+        try (ReplicaGroup group = comparedOnRequest()) {
+            group.start(1, state);
+            group.start(2, new Hooked(() -> {}));
+            join(group.replica(1).typed(state).submit("a"));
+            state.hook = release::join;
+            group.replica(1).admin().digest();
+
+            await(
+                    "a stall",
+                    () ->
+                            group.replica(1).concerns().stream()
+                                    .anyMatch(
+                                            concern ->
+                                                    concern.kind()
+                                                            .equals("state-machine-stalled")));
+            group.stop(1);
+            assertThatThrownBy(() -> group.start(1))
+                    .hasMessageContaining("is still in its state machine");
+        } finally {
+            release.complete(null);
         }
     }
 

@@ -21,6 +21,7 @@ record QuorateProperties(
         @DefaultValue List<String> learners,
         @Nullable String cluster,
         @DefaultValue("majority") FoundingRule founding,
+        @DefaultValue("5s") Duration digestInterval,
         @Nullable String engine,
         @Nullable String transport,
         @Nullable String storage,

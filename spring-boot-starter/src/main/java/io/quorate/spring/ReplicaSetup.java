@@ -16,9 +16,11 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransportProvider;
+import io.quorate.api.support.DigestInterval;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,7 @@ record ReplicaSetup(QuorateProperties properties) {
                                         Engines.onClassPath(engines()::settings)))
                         .transport(transport.name(), transports().settings(transport.name()))
                         .storage(storage.name(), storages().settings(storage.name()))
+                        .digestInterval(digestInterval())
                         .limits(PropertyChecks.parsed("submit", this::submitLimits));
         setCluster(builder::cluster);
         setAdmin(builder::admin);
@@ -66,6 +69,7 @@ record ReplicaSetup(QuorateProperties properties) {
                         .engine(firstEngine())
                         .transport(transport.name(), transports().settings(transport.name()))
                         .storageSettings(storages().settings("wal"))
+                        .digestInterval(digestInterval())
                         .limits(PropertyChecks.parsed("submit", this::submitLimits));
         properties
                 .engines()
@@ -151,6 +155,11 @@ record ReplicaSetup(QuorateProperties properties) {
                     "directory", "a placeholder in '" + directory + "' has no value");
         }
         return PropertyChecks.parsed("directory", () -> Path.of(directory));
+    }
+
+    private Duration digestInterval() {
+        return PropertyChecks.parsed(
+                "digest-interval", () -> DigestInterval.checked(properties.digestInterval()));
     }
 
     private SubmitLimits submitLimits() {

@@ -139,6 +139,7 @@ class StarterTest {
                     transports.thrift.compression=zstd | quorate.transports.thrift: the transport is 'grpc'
                     storages.wal.size=1 | quorate.storages.wal: 'wal' has no setting 'size'
                     admin.users=users.toml | quorate.admin.listen: it is missing
+                    digest-interval=1s | quorate.digest-interval: the digest interval must be
                     submit.timeout=0s | quorate.submit: timeout must be
                     """)
     void aWrongPropertyIsNamedAndNothingIsWritten(String property, String message) {

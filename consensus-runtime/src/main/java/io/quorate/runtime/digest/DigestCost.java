@@ -1,5 +1,6 @@
 package io.quorate.runtime.digest;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,8 +16,6 @@ record DigestCost(long endNanos, long workNanos, long bytes) {
     /** Digests take one part of the time in this many. */
     private static final int PARTS = 100;
 
-    static final long REST_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
-
     /**
      * The rest for each byte: 8 s for a megabyte, and hours for a gigabyte. Commands wait while a
      * state is captured, so long pauses must be rare even if their share of the time is small.
@@ -31,12 +30,12 @@ record DigestCost(long endNanos, long workNanos, long bytes) {
         return PARTS * (MESSAGES_NANOS + workNanos);
     }
 
-    long restNanos() {
-        return Math.max(REST_NANOS_MIN, Math.max(turnNanos(), NANOS_PER_BYTE * bytes));
+    long restNanos(Duration interval) {
+        return Math.max(interval.toNanos(), Math.max(turnNanos(), NANOS_PER_BYTE * bytes));
     }
 
     /** What is left of the rest; not positive once it is over. */
-    long restLeftNanos(long nowNanos) {
-        return restNanos() - (nowNanos - endNanos);
+    long restLeftNanos(Duration interval, long nowNanos) {
+        return restNanos(interval) - (nowNanos - endNanos);
     }
 }

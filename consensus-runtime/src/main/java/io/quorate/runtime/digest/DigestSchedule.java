@@ -1,16 +1,19 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.api.EngineStatus;
+import io.quorate.api.support.DigestInterval;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Decides when a replica begins a comparison by itself. The leader compares the states as often as
- * their {@link DigestCost} allows. A replica that has rejected a command compares the rejections a
- * moment later, which costs next to nothing, and the states at once if those differ.
+ * their {@link DigestCost} and the interval allow. A replica that has rejected a command compares
+ * the rejections a moment later, which costs next to nothing, and the states at once if those
+ * differ. With an interval of zero, it begins none.
  *
  * <p>Invariant: a group that may sleep has no timer once its last change is compared.
  */
@@ -39,6 +42,7 @@ final class DigestSchedule implements ObservedStateMachine.Listener {
     private final StateReader reader;
     private final Lanes lanes;
     private final NodeBudget budget;
+    private final Duration interval;
     private final boolean maySleep;
     private final AtomicBoolean hasStateTimer = new AtomicBoolean();
     private final AtomicBoolean hasRejectionTimer = new AtomicBoolean();
@@ -54,18 +58,20 @@ final class DigestSchedule implements ObservedStateMachine.Listener {
             StateReader reader,
             Lanes lanes,
             NodeBudget budget,
+            Duration interval,
             boolean maySleep) {
         this.comparisons = comparisons;
         this.samples = samples;
         this.reader = reader;
         this.lanes = lanes;
         this.budget = budget;
+        this.interval = interval;
         this.maySleep = maySleep;
         this.nextHurryNanos = lanes.nanoTime();
     }
 
     void start() {
-        isRunning = true;
+        isRunning = !interval.isZero();
         startStateTimer();
         watchRejections();
     }
@@ -84,7 +90,7 @@ final class DigestSchedule implements ObservedStateMachine.Listener {
 
     private void startStateTimer() {
         if (isRunning && !hasStateTimer.get() && !hasStateTimer.getAndSet(true)) {
-            lanes.loopAfter(DigestCost.REST_NANOS_MIN, this::onStateTimer);
+            lanes.loopAfter(DigestInterval.MIN.toNanos(), this::onStateTimer);
         }
     }
 
@@ -94,8 +100,8 @@ final class DigestSchedule implements ObservedStateMachine.Listener {
         boolean isWanted = hasChanged || (!maySleep && now - cost.endNanos() >= IDLE_NANOS);
         if (!isWanted || !leads()) {
             endStateTimer();
-        } else if (cost.restLeftNanos(now) > 0) {
-            lanes.loopAfter(cost.restLeftNanos(now), this::onStateTimer);
+        } else if (cost.restLeftNanos(interval, now) > 0) {
+            lanes.loopAfter(cost.restLeftNanos(interval, now), this::onStateTimer);
         } else {
             lanes.loopAfter(budget.reserveDigestTurn(cost.turnNanos(), now), this::compareStates);
         }
@@ -165,7 +171,9 @@ final class DigestSchedule implements ObservedStateMachine.Listener {
         if (now - nextHurryNanos >= 0) {
             DigestCost cost = reader.cost();
             nextHurryNanos =
-                    now + cost.restNanos() + budget.reserveDigestTurn(cost.turnNanos(), now);
+                    now
+                            + cost.restNanos(interval)
+                            + budget.reserveDigestTurn(cost.turnNanos(), now);
             comparisons.compareStates();
         }
     }

@@ -17,10 +17,12 @@ import io.quorate.runtime.digest.DigestMessages.Answer;
 import io.quorate.runtime.digest.DigestMessages.Report;
 import io.quorate.runtime.digest.DigestMessages.Request;
 import io.quorate.runtime.digest.DigestMessages.Stage;
+import io.quorate.runtime.host.ApplyLane;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +51,8 @@ public final class Digests implements AutoCloseable {
      *
      * @param context with the application's own state machine
      * @param state that state machine with its sessions
+     * @param applyLane the engine's, if it offers one; is not called before {@link #start}
+     * @param interval as {@link io.quorate.api.ReplicaBuilder#digestInterval}
      * @param status is not called before {@link #start}
      * @param stop stops the replica
      */
@@ -57,6 +61,8 @@ public final class Digests implements AutoCloseable {
             StateMachine state,
             Lanes lanes,
             PeerCalls calls,
+            Supplier<Optional<ApplyLane>> applyLane,
+            Duration interval,
             Supplier<EngineStatus> status,
             Consumer<ConsensusError> stop) {}
 
@@ -116,6 +122,7 @@ public final class Digests implements AutoCloseable {
                         reader,
                         group.lanes,
                         NodeBudget.of(context),
+                        group.interval,
                         isHosted);
         this.machine = new ObservedStateMachine(group.state, samples, reader, schedule);
     }
@@ -125,8 +132,13 @@ public final class Digests implements AutoCloseable {
         return machine;
     }
 
-    /** Starts to answer peers, and to compare. */
-    public void start() {
+    /**
+     * Starts to answer peers, and to compare.
+     *
+     * @param snapshotBytes the size of the stored snapshot, or 0
+     */
+    public void start(long snapshotBytes) {
+        reader.expectAtLeast(snapshotBytes);
         group.calls.serve(DigestMessages.SAMPLE, (from, request) -> answer(request));
         group.calls.serve(DigestMessages.REPORT, (from, report) -> accept(Report.decode(report)));
         schedule.start();
@@ -206,7 +218,13 @@ public final class Digests implements AutoCloseable {
         }
         Answer answer = samples.answer(Request.decode(request));
         if (answer.stage() == Stage.WORKING && samples.isWaiting() && reader.isFree()) {
-            group.lanes.apply(machine::sampleIfIdle);
+            group.applyLane
+                    .get()
+                    .ifPresentOrElse(
+                            lane -> lane.runIfIdle(machine::sample),
+                            () ->
+                                    samples.decline(
+                                            "its engine cannot read a state that gets no commands"));
         }
         return CompletableFuture.completedStage(answer.encode());
     }

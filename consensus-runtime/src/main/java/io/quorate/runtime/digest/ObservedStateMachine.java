@@ -12,12 +12,8 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * The state machine as the engine sees it. It pauses where {@link Samples} has a request, and its
- * lock lets another lane read a state that gets no commands.
- */
+/** The state machine as the engine sees it. It pauses where {@link Samples} has a request. */
 final class ObservedStateMachine implements StateMachine {
 
     /** Is called on the apply thread. */
@@ -27,7 +23,6 @@ final class ObservedStateMachine implements StateMachine {
         void onRejection();
     }
 
-    private final ReentrantLock lock = new ReentrantLock();
     private final StateMachine machine;
     private final DigestedStateMachine pausing;
     private final Samples samples;
@@ -46,56 +41,35 @@ final class ObservedStateMachine implements StateMachine {
         this.listener = listener;
     }
 
-    /** Serves the requests for the present position, unless the engine is using the state. */
-    void sampleIfIdle() {
-        if (lock.tryLock()) {
-            try {
-                if (!isBroken) {
-                    samples.reached(samples.position());
-                }
-            } finally {
-                lock.unlock();
-            }
+    /** Serves the requests for the present position. Only on the engine's apply lane. */
+    void sample() {
+        if (!isBroken) {
+            samples.reached(samples.position());
         }
     }
 
     @Override
     public long lastApplied() {
-        lock.lock();
-        try {
-            return machine.lastApplied();
-        } finally {
-            lock.unlock();
-        }
+        return machine.lastApplied();
     }
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        lock.lock();
-        try {
-            isBroken = true;
-            List<Bytes> results = (samples.isWaiting() ? pausing : machine).apply(decisions);
-            if (samples.onApplied(decisions, results)) {
-                listener.onRejection();
-            }
-            changed();
-            return results;
-        } finally {
-            lock.unlock();
+        isBroken = true;
+        List<Bytes> results = (samples.isWaiting() ? pausing : machine).apply(decisions);
+        if (samples.onApplied(decisions, results)) {
+            listener.onRejection();
         }
+        changed();
+        return results;
     }
 
     @Override
     public void skipTo(long position) {
-        lock.lock();
-        try {
-            isBroken = true;
-            (samples.isWaiting() ? pausing : machine).skipTo(position);
-            samples.onSkipped(position);
-            changed();
-        } finally {
-            lock.unlock();
-        }
+        isBroken = true;
+        (samples.isWaiting() ? pausing : machine).skipTo(position);
+        samples.onSkipped(position);
+        changed();
     }
 
     private void changed() {
@@ -105,31 +79,21 @@ final class ObservedStateMachine implements StateMachine {
 
     @Override
     public StateSnapshot prepareSnapshot() {
-        lock.lock();
-        try {
-            reader.giveWay();
-            StateSnapshot snapshot = machine.prepareSnapshot();
-            reader.onEngineSnapshotOpened();
-            return new EngineSnapshot(snapshot);
-        } finally {
-            lock.unlock();
-        }
+        reader.giveWay();
+        StateSnapshot snapshot = machine.prepareSnapshot();
+        reader.onEngineSnapshotOpened();
+        return new EngineSnapshot(snapshot);
     }
 
     @Override
     public void restore(long position, InputStream in) throws IOException {
-        lock.lock();
-        try {
-            reader.giveWay();
-            isBroken = true;
-            CountedStream counted = new CountedStream(in);
-            pausing.restore(position, counted);
-            samples.onRestored(position);
-            reader.onRestored(counted.bytes);
-            changed();
-        } finally {
-            lock.unlock();
-        }
+        reader.giveWay();
+        isBroken = true;
+        CountedStream counted = new CountedStream(in);
+        pausing.restore(position, counted);
+        samples.onRestored(position);
+        reader.onRestored(counted.bytes);
+        changed();
     }
 
     @Override

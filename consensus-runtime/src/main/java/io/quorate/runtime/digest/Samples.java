@@ -162,6 +162,11 @@ final class Samples implements DigestPositions {
                 .isPresent();
     }
 
+    /** Answers the requests for the present position without a state. */
+    void decline(String problem) {
+        claim(position, CompletableFuture.completedFuture(new Reading(Optional.empty(), problem)));
+    }
+
     // ---- with exclusive use of the state machine ----
 
     @Override

@@ -31,6 +31,12 @@ final class StateReader {
     /** A state that cannot be read rests like one of this size. */
     private static final long FAILED_BYTES = 8 << 20;
 
+    /**
+     * A state that has outlived its process rests at least like one of this size, until it has been
+     * read. Its stored snapshot may be missing, or only a list of files.
+     */
+    private static final long DURABLE_BYTES = 512 << 20;
+
     /** The fingerprint of a state, or why there is none. */
     record Reading(Optional<Fingerprint> state, String problem) {
         static final Reading NONE = new Reading(Optional.empty(), "");
@@ -51,7 +57,8 @@ final class StateReader {
     StateReader(StateMachine machine, Lanes lanes) {
         this.machine = machine;
         this.lanes = lanes;
-        this.cost = new DigestCost(lanes.nanoTime(), 0, 0);
+        this.cost =
+                new DigestCost(lanes.nanoTime(), 0, machine.lastApplied() > 0 ? DURABLE_BYTES : 0);
     }
 
     DigestCost cost() {
@@ -142,6 +149,11 @@ final class StateReader {
 
     void onEngineSnapshotClosed() {
         engineSnapshots.decrementAndGet();
+    }
+
+    /** Raises the assumed size of the state, before it is first read. */
+    void expectAtLeast(long bytes) {
+        cost = new DigestCost(lanes.nanoTime(), 0, Math.max(bytes, cost.bytes()));
     }
 
     /** Notes the size of a state that a snapshot has brought. */

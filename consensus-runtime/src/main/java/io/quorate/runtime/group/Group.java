@@ -7,15 +7,18 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Replica;
 import io.quorate.api.ReservedGroups;
+import io.quorate.api.SnapshotInfo;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.backup.BackupTaker;
 import io.quorate.runtime.digest.Digests;
+import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.session.ReplicaSessions;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -68,7 +71,7 @@ public final class Group implements AutoCloseable {
                                                 limits,
                                                 plan.newLanes("submit"),
                                                 plan.wallMillis)));
-        this.digests = sessions.map(created -> parts.add(newDigests(created)));
+        this.digests = sessions.map(created -> parts.add(newDigests(created, plan.digestInterval)));
         StateMachine state = digests.map(Digests::stateMachine).orElse(context.stateMachine());
         this.engine = parts.add(plan.engine.apply(context.withStateMachine(state), plan));
         Polls polls = parts.add(new Polls(lanes));
@@ -97,15 +100,27 @@ public final class Group implements AutoCloseable {
         addConcerns(stalls::concerns);
     }
 
-    private Digests newDigests(ReplicaSessions created) {
+    private Digests newDigests(ReplicaSessions created, Duration interval) {
         return new Digests(
                 new Digests.Parts(
                         context,
                         created.stateMachine(),
                         lanes,
                         calls,
+                        () -> ServingLane.of(engine()),
+                        interval,
                         () -> engine().status(),
                         this::stopFor));
+    }
+
+    private long snapshotBytes() {
+        return engine instanceof SwitchableEngine switchable
+                ? switchable
+                        .generation()
+                        .flatMap(serving -> switchable.snapshots(serving).current())
+                        .map(SnapshotInfo::size)
+                        .orElse(0L)
+                : 0;
     }
 
     /** The group behind a replica. */
@@ -117,7 +132,7 @@ public final class Group implements AutoCloseable {
     public void start() {
         engine.start();
         sessions.ifPresent(created -> created.start(engine));
-        digests.ifPresent(Digests::start);
+        digests.ifPresent(created -> created.start(snapshotBytes()));
         calls.start();
     }
 

@@ -4,12 +4,14 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransportProvider;
+import io.quorate.api.support.DigestInterval;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -22,6 +24,7 @@ public final class GroupBuilder {
     final BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine;
     Optional<SubmitLimits> submitLimits = Optional.empty();
     Optional<Path> backupFolder = Optional.empty();
+    Duration digestInterval = DigestInterval.MIN;
     LongSupplier wallMillis = System::currentTimeMillis;
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
     private Function<String, Lanes> lanes = Lanes::withThreads;
@@ -68,6 +71,12 @@ public final class GroupBuilder {
      */
     public GroupBuilder backups(Path folder) {
         backupFolder = Optional.of(folder);
+        return this;
+    }
+
+    /** As {@link io.quorate.api.ReplicaBuilder#digestInterval}, if the group has sessions. */
+    public GroupBuilder digestInterval(Duration interval) {
+        digestInterval = interval;
         return this;
     }
 

@@ -49,6 +49,9 @@ final class ApplyPipeline {
     private long applied;
     private boolean busy;
 
+    /** Set on the loop lane, and cleared on the apply lane. */
+    private volatile boolean hasTask;
+
     /** The highest position passed to the state machine. Apply lane only. */
     private long lastPassed;
 
@@ -94,6 +97,19 @@ final class ApplyPipeline {
     /** Whether a batch waits for the apply lane, or runs there. */
     boolean isBusy() {
         return busy;
+    }
+
+    /** Whether a task of {@link #runIfIdle} waits for the apply lane, or runs there. */
+    boolean hasTask() {
+        return hasTask;
+    }
+
+    /** As {@link ApplyLane#runIfIdle}. Loop lane only. */
+    void runIfIdle(Runnable task) {
+        if (!busy && !hasTask) {
+            hasTask = true;
+            lanes.apply(() -> run(task));
+        }
     }
 
     void add(
@@ -192,6 +208,14 @@ final class ApplyPipeline {
     }
 
     // ---- the apply lane ----
+
+    private void run(Runnable task) {
+        try {
+            stateMachine.runUnlessClosed(task);
+        } finally {
+            hasTask = false;
+        }
+    }
 
     private void apply(Batch batch) {
         boolean done =

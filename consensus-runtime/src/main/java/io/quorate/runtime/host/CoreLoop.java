@@ -234,6 +234,10 @@ final class CoreLoop<M> implements Loop<M> {
         put(snapshots.take(outcome));
     }
 
+    void runIfIdle(Runnable task) {
+        onLoop(() -> pipeline.runIfIdle(task));
+    }
+
     /** Whether an envelope counts; see {@link BootHandshake#isRecordedBoot}. */
     boolean accepts(Envelope envelope, @Nullable UUID presented) {
         return HostMessages.isHandshake(envelope.kind())

@@ -100,6 +100,21 @@ final class GuardedStateMachine implements StateMachine {
         }
     }
 
+    /** Runs a task that uses the state machine as one call, or drops it if this is closed. */
+    void runUnlessClosed(Runnable task) {
+        synchronized (this) {
+            if (isClosed) {
+                return;
+            }
+            enter();
+        }
+        try {
+            task.run();
+        } finally {
+            leave();
+        }
+    }
+
     private synchronized void enter() {
         if (isClosed) {
             throw new ConsensusError.Closed().asException();

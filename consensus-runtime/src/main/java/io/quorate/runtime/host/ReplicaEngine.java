@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param <M> the core's messages
  */
-public final class ReplicaEngine<M> implements ConsensusEngine {
+public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaEngine.class);
 
@@ -317,6 +317,14 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         CoreLoop<M> running = loop;
         if (running != null) {
             running.campaign();
+        }
+    }
+
+    @Override
+    public void runIfIdle(Runnable task) {
+        CoreLoop<M> running = loop;
+        if (running != null) {
+            running.runIfIdle(task);
         }
     }
 

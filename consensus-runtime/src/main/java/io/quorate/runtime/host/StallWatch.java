@@ -99,7 +99,9 @@ final class StallWatch<M> {
     }
 
     private boolean isAwaited() {
-        return (parts.pipeline.isBusy() || parts.snapshots.isInstalling())
+        return (parts.pipeline.isBusy()
+                        || parts.pipeline.hasTask()
+                        || parts.snapshots.isInstalling())
                 && !parts.state.isClosed();
     }
 

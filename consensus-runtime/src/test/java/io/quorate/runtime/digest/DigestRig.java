@@ -21,6 +21,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
+import io.quorate.api.support.DigestInterval;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
@@ -64,6 +65,8 @@ final class DigestRig {
     private long lastTask;
     Membership members;
     Optional<NodeBudget> sharedBudget = Optional.empty();
+    Duration interval = DigestInterval.MIN;
+    long snapshotBytes;
     int messages;
 
     DigestRig(int voters, long seed) {
@@ -84,6 +87,7 @@ final class DigestRig {
         Optional<ConsensusError> failure = Optional.empty();
         EnvelopeListener listener;
         boolean isHung;
+        boolean offersLane = true;
         private boolean isClosed;
         private int applied;
 
@@ -114,9 +118,11 @@ final class DigestRig {
                                     state,
                                     this,
                                     calls,
+                                    () -> offersLane ? Optional.of(this::apply) : Optional.empty(),
+                                    interval,
                                     this::status,
                                     why -> failure = Optional.of(why)));
-            digests.start();
+            digests.start(snapshotBytes);
             calls.start();
         }
 

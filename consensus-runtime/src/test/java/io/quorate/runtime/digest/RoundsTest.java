@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When and where states are read, and what that costs. */
@@ -120,6 +121,15 @@ class RoundsTest {
     }
 
     @Test
+    void idleStateIsNotReadWithoutTheLaneOfItsEngine() {
+        rig.with(new Words(), new Words(), one);
+        rig.node(3).offersLane = false;
+
+        assertThat(rig.verdictsAt(1)).containsExactly(EQUAL, EQUAL, NOT_COMPARED);
+        assertThat(one.saves).isZero();
+    }
+
+    @Test
     void stateThatAFailedBatchHasLeftIsNotRead() {
         rig.with(new Count(), new Count(), new Count());
         StateMachine third = rig.node(3).digests.stateMachine();
@@ -199,6 +209,41 @@ class RoundsTest {
         rig.run(Duration.ofSeconds(100));
 
         assertThat(one.saves).isBetween(2, 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 70", "2000000000, 265"})
+    void durableStateWaitsAfterAStartAsALargeOneDoes(long snapshotBytes, int minutes) {
+        List<Count> states = List.of(new Count(), new Count(), new Count());
+        states.forEach(state -> state.position = 1);
+        rig.snapshotBytes = snapshotBytes;
+        rig.decide("a");
+        rig.with(states.toArray(Count[]::new));
+
+        rig.run(Duration.ofMinutes(minutes));
+        assertThat(states).allMatch(state -> state.opened == 0);
+        rig.run(Duration.ofMinutes(3));
+        assertThat(states).allMatch(state -> state.opened > 0);
+    }
+
+    @Test
+    void intervalMakesComparisonsRare() {
+        rig.interval = MINUTE;
+        rig.with(one, new Words(), new Words());
+        rig.load(Duration.ofSeconds(1), Duration.ofSeconds(150), "a");
+        rig.run(Duration.ofSeconds(150));
+
+        assertThat(one.saves).isEqualTo(2);
+    }
+
+    @Test
+    void withoutAnIntervalStatesAreOnlyComparedOnRequest() {
+        rig.interval = Duration.ZERO;
+        rig.with(one, new Words(), new Words()).decide("a", "bad");
+        rig.run(Duration.ofHours(1));
+        assertThat(rig.messages).isZero();
+
+        assertThat(rig.verdictsAt(2)).containsOnly(EQUAL);
     }
 
     @Test
