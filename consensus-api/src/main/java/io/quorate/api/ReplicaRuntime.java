@@ -1,6 +1,8 @@
 package io.quorate.api;
 
+import io.quorate.api.support.DigestInterval;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +69,8 @@ public interface ReplicaRuntime {
             BiFunction<UUID, String, Transport> transports,
             EngineLimits engineLimits,
             SubmitLimits submitLimits,
-            List<EngineListener> listeners) {
+            List<EngineListener> listeners,
+            Duration digestInterval) {
 
         /** The context for the engine, on the parts that were opened for it. */
         public EngineContext context(Storage opened, Transport connected, Membership initial) {
@@ -106,7 +109,39 @@ public interface ReplicaRuntime {
             SubmitLimits submitLimits,
             NodeLimits nodeLimits,
             boolean balancesLeaders,
-            Set<Integer> removedGroups) {}
+            Set<Integer> removedGroups,
+            Duration digestInterval) {
+
+        /** A plan with the default interval of digests. */
+        public NodePlan(
+                ClusterId cluster,
+                Member self,
+                List<Member> nodes,
+                Path folder,
+                Settings storageSettings,
+                Map<String, Map<String, String>> engineSettings,
+                BiFunction<UUID, String, Transport> transports,
+                EngineLimits engineLimits,
+                SubmitLimits submitLimits,
+                NodeLimits nodeLimits,
+                boolean balancesLeaders,
+                Set<Integer> removedGroups) {
+            this(
+                    cluster,
+                    self,
+                    nodes,
+                    folder,
+                    storageSettings,
+                    engineSettings,
+                    transports,
+                    engineLimits,
+                    submitLimits,
+                    nodeLimits,
+                    balancesLeaders,
+                    removedGroups,
+                    DigestInterval.MIN);
+        }
+    }
 
     /** A transport that delivers only the envelopes of peers with this node's history. */
     interface Gate extends Transport {

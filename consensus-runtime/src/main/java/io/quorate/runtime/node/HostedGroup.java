@@ -81,6 +81,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         this.group =
                 GroupBuilder.of(context, founding.engine(), settings.engines())
                         .sessions(node.plan().submitLimits())
+                        .digestInterval(node.plan().digestInterval())
                         .backups(node.plan().folder())
                         .clock(node.environment().wallMillis())
                         .build();

@@ -115,6 +115,7 @@ final class ReplicaStart {
                 parts.add(
                         builder(plan.context(storage, gate, gate.initialMembers()))
                                 .sessions(plan.submitLimits())
+                                .digestInterval(plan.digestInterval())
                                 .backups(context.directory())
                                 .addresses(plan.transport()::addressProblem)
                                 .build());

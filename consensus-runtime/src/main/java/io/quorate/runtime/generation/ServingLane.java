@@ -1,0 +1,31 @@
+package io.quorate.runtime.generation;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.runtime.host.ApplyLane;
+import java.util.Optional;
+
+/** Finds the apply lane that serves a group at present. */
+public final class ServingLane {
+
+    private ServingLane() {}
+
+    /** Empty for an engine that offers no way to its apply thread. */
+    public static Optional<ApplyLane> of(ConsensusEngine engine) {
+        if (engine instanceof SwitchableEngine switchable && switchable.generation().isPresent()) {
+            RunningGeneration running = switchable.running();
+            return of(running.engine()).map(lane -> whileServing(running.machine(), lane));
+        }
+        return engine instanceof ApplyLane lane ? Optional.of(lane) : Optional.empty();
+    }
+
+    /** The state may pass to the next generation's lane while a task waits. */
+    private static ApplyLane whileServing(GenerationMachine machine, ApplyLane lane) {
+        return task ->
+                lane.runIfIdle(
+                        () -> {
+                            if (!machine.isOver()) {
+                                task.run();
+                            }
+                        });
+    }
+}
