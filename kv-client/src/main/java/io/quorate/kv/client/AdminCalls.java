@@ -8,6 +8,7 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -26,8 +27,8 @@ final class AdminCalls implements AutoCloseable {
         return Duration.ofNanos(calls.timeoutNanos());
     }
 
-    boolean hasOneEndpoint() {
-        return calls.routes().hasOneEndpoint();
+    Optional<String> onlyEndpoint() {
+        return calls.routes().onlyEndpoint();
     }
 
     /** The deadline of a call that starts now, by {@link System#nanoTime}. */

@@ -251,9 +251,24 @@ public final class KvAdmin implements AutoCloseable {
                 }
                 continue;
             }
-            return reply.getLeft() && calls.hasOneEndpoint()
-                    ? now.after(new Membership(reply.getVersion(), wanted))
+            Membership changed = new Membership(reply.getVersion(), wanted);
+            return reply.getLeft() && hasOnlyEndpointLeft(changed)
+                    ? now.after(changed)
                     : members(calls.deadline(), true);
+        }
+    }
+
+    /**
+     * Whether there is just one endpoint, and its node is gone and so cannot name the next leader.
+     * The node that has answered a change may be another, to which that one redirected.
+     */
+    private boolean hasOnlyEndpointLeft(Membership members) {
+        try {
+            return calls.onlyEndpoint()
+                    .filter(only -> !members.contains(membersAt(only).node()))
+                    .isPresent();
+        } catch (KvClientException e) {
+            return true;
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.kv.client;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -107,8 +108,10 @@ final class Routes implements AutoCloseable {
         return endpoints.get((from + 1) % endpoints.size());
     }
 
-    boolean hasOneEndpoint() {
-        return config.endpoints().size() == 1;
+    /** The configured endpoint, if there is just one. */
+    Optional<String> onlyEndpoint() {
+        List<String> endpoints = config.endpoints();
+        return endpoints.size() == 1 ? Optional.of(endpoints.get(0)) : Optional.empty();
     }
 
     /** Whether the endpoint is listed in the config. */

@@ -64,6 +64,19 @@ class KvAdminTest {
     }
 
     @Test
+    void anEndpointThatStaysIsAskedForTheSuccessorOfARemovedLeader() {
+        assertThat(removeThree(OptionalLong.empty(), Fate.ANSWERER_LEFT).epoch()).isEqualTo(1);
+    }
+
+    @Test
+    void theOnlyEndpointIsNotAskedForALeaderOnceItHasLeft() {
+        node.members.fates.add(Fate.ANSWERER_LEFT);
+        ClusterMembers after = admin.remove(NodeId.of(1), OptionalLong.empty());
+        assertThat(after.membership().contains(NodeId.of(1))).isFalse();
+        assertThat(after.epoch()).isZero();
+    }
+
+    @Test
     void aLastingRefusalIsNotRetried() {
         assertThatThrownBy(() -> removeThree(OptionalLong.empty(), Fate.FORBIDDEN))
                 .isInstanceOf(KvClientException.class);

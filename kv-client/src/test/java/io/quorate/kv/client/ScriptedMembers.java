@@ -23,7 +23,9 @@ final class ScriptedMembers {
         ANSWER_LOST,
         /** Another operator adds node 9 first. */
         OVERTAKEN,
-        FORBIDDEN
+        FORBIDDEN,
+        /** The node that answers has left, and a new epoch begins. */
+        ANSWERER_LEFT
     }
 
     /** The fates of the next requests; later ones are done. */
@@ -54,6 +56,10 @@ final class ScriptedMembers {
             case OVERTAKEN -> {
                 present.addMembers(voter(9)).setVersion(present.getVersion() + 1);
                 yield decide(request);
+            }
+            case ANSWERER_LEFT -> {
+                present.setEpoch(present.getEpoch() + 1);
+                yield decide(request).thenApply(reply -> reply.toBuilder().setLeft(true).build());
             }
             case FORBIDDEN -> refusal(KvErrorCode.ADMIN_CLOSED);
         };
