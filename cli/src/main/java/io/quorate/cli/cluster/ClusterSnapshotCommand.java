@@ -11,7 +11,6 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvAdmin;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -69,16 +68,10 @@ final class ClusterSnapshotCommand extends ClusterCommand {
 
     /** The route to each member, as the first endpoint that answers describes it. */
     private Function<Member, NodeRoute> routes() {
-        Optional<Answer> first = firstAnswer();
+        Answer first = firstAnswer().orElseThrow(Failure::nobodyAnswers);
         return member ->
-                first.map(
-                                found ->
-                                        NodeRoute.to(found.endpoint())
-                                                .toMember(
-                                                        found.status(),
-                                                        member.id(),
-                                                        member.clientAddress()))
-                        .orElse(NodeRoute.to(member.clientAddress()));
+                NodeRoute.to(first.endpoint())
+                        .toMember(first.status(), member.id(), member.clientAddress());
     }
 
     private List<Member> chosen() {
