@@ -11,7 +11,9 @@ module io.quorate.admin {
     requires io.grpc.netty;
     requires io.grpc.protobuf;
     requires io.grpc.stub;
+    requires io.netty.common;
     requires io.netty.handler;
+    requires io.netty.transport;
     requires jdk.httpserver;
     requires org.slf4j;
     requires static transitive org.jspecify;

@@ -47,13 +47,13 @@ public final class Pages {
         this.guard = guard;
         this.cluster = new ClusterPages(view);
         this.view = view;
-        Probes probes = new Probes(view);
+        Probes probes = new Probes(view, guard);
         add("/", Role.READ, request -> file("index.html", "text/html"));
         add("/page.css", Role.READ, request -> file("page.css", "text/css"));
         for (String script : SCRIPTS) {
             add("/" + script, Role.READ, request -> file(script, "text/javascript"));
         }
-        forEverybody("/health/live", request -> probes.live());
+        forEverybody("/health/live", probes::live);
         forEverybody("/health/ready", probes::ready);
         add("/status", Role.READ, request -> Reply.json(StatusJson.of("", view.status())));
         add("/cluster", Role.READ, this::cluster);

@@ -1,5 +1,7 @@
 package io.quorate.admin.page;
 
+import io.quorate.admin.access.Guard;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.StatusReply;
 import java.util.Optional;
@@ -13,18 +15,20 @@ final class Probes {
     private static final int READY_SECONDS_MAX = 2;
 
     private final ShownNode view;
+    private final Guard guard;
 
-    Probes(ShownNode view) {
+    Probes(ShownNode view, Guard guard) {
+        this.guard = guard;
         this.view = view;
     }
 
     /**
      * The liveness probe. It fails once the replica has failed, since only a restart helps then.
      */
-    Reply live() {
+    Reply live(Request request) {
         StatusReply status = view.status();
         return NodeHealth.of(status) == NodeHealth.FAILED
-                ? Reply.text(503, "failed: " + status.getExplanation())
+                ? failure(request, "failed", status.getExplanation())
                 : Reply.text(200, "alive");
     }
 
@@ -44,8 +48,15 @@ final class Probes {
                                     TimeUnit.SECONDS)
                             .join();
         }
-        return problem.map(reason -> Reply.text(503, "not ready: the node " + reason))
+        return problem.map(reason -> failure(request, "not ready", "the node " + reason))
                 .orElseGet(() -> Reply.text(200, "ready"));
+    }
+
+    private Reply failure(Request request, String verdict, String reason) {
+        boolean isHidden =
+                view.hasPrivateReasons()
+                        && guard.refusal(request.caller(), Role.READ, request.path()).isPresent();
+        return Reply.text(503, isHidden ? verdict : verdict + ": " + reason);
     }
 
     private Optional<String> readProblem() {

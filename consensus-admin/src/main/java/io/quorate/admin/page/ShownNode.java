@@ -33,6 +33,11 @@ public interface ShownNode {
      */
     CompletionStage<Optional<String>> readProblem();
 
+    /** Whether the reason of a failed probe may quote data, and so needs the role {@code read}. */
+    default boolean hasPrivateReasons() {
+        return false;
+    }
+
     /** What stops writes at a node that is ready for reads; empty if nothing does. */
     CompletionStage<Optional<String>> writeProblem();
 

@@ -61,6 +61,12 @@ record ShownReplica(int group, GroupStatus source, ApplicationPort port) impleme
         return source.readProblem();
     }
 
+    /** A reason may contain the text of the application's exception. */
+    @Override
+    public boolean hasPrivateReasons() {
+        return true;
+    }
+
     @Override
     public CompletionStage<Optional<String>> writeProblem() {
         return CompletableFuture.completedFuture(source.replica().writeProblem());

@@ -15,7 +15,6 @@ import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.group.Group;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -43,8 +42,9 @@ final class AdminPort implements AdminPortProvider.Port {
         this.settings = settings;
         this.parts = parts;
         this.credentials = parts.add(new PortCredentials(plan.self(), settings));
-        PortMethods methods = new PortMethods(credentials.guard(), this::service);
-        parts.add(new PortServer(settings, credentials.sslContext(), methods));
+        PortConnections connections = new PortConnections();
+        PortMethods methods = new PortMethods(credentials.guard(), this::service, connections);
+        parts.add(new PortServer(settings, credentials.sslContext(), methods, connections));
         LOG.info("node {} has opened its admin port at {}", plan.self(), settings.address());
         if (settings.exposesTokens()) {
             LOG.warn(
@@ -74,7 +74,7 @@ final class AdminPort implements AdminPortProvider.Port {
     }
 
     private NodeFacts facts() {
-        return new NodeFacts(plan.transport(), plan.storage(), plan.folder(), List::of);
+        return new NodeFacts(plan.transport(), plan.storage(), plan.folder());
     }
 
     private void serve(GroupStatuses statuses) {

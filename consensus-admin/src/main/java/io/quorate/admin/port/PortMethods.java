@@ -47,6 +47,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,7 +58,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The gRPC methods of an admin port, each behind the {@link Guard}. Those of {@code AdminService}
  * need the role {@code admin}, and an address from which administration is allowed. Those of {@code
- * KvService} need the role {@code read}.
+ * KvService} need the role {@code read}, but a status with a digest counts as administration.
  */
 final class PortMethods extends HandlerRegistry {
 
@@ -69,14 +70,19 @@ final class PortMethods extends HandlerRegistry {
     /** How long a request for a plain status waits for another member. */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final long WARNING_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final Guard guard;
+    private final PortConnections connections;
+    private final AtomicLong warnedNanos = new AtomicLong(System.nanoTime() - WARNING_NANOS);
     private final Supplier<ApplicationService> service;
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
 
     /**
      * @param service throws while the node cannot answer yet
      */
-    PortMethods(Guard guard, Supplier<ApplicationService> service) {
+    PortMethods(Guard guard, Supplier<ApplicationService> service, PortConnections connections) {
+        this.connections = connections;
         this.guard = guard;
         this.service = service;
         addStatusMethods();
@@ -88,9 +94,7 @@ final class PortMethods extends HandlerRegistry {
                 STATUS + "Status",
                 StatusRequest.getDefaultInstance(),
                 StatusReply.getDefaultInstance(),
-                (call, request) ->
-                        service.get()
-                                .status(call.recipient(), request, statusTimeout(call, request)));
+                this::status);
         unary(
                 STATUS + "ClusterHealth",
                 ClusterHealthRequest.getDefaultInstance(),
@@ -105,10 +109,18 @@ final class PortMethods extends HandlerRegistry {
                                 PingReply.newBuilder().setPayload(request.getPayload()).build()));
     }
 
-    private static Duration statusTimeout(PortCall call, StatusRequest request) {
-        return request.getDigest()
-                ? call.patience()
-                : Comparators.min(call.patience(), STATUS_TIMEOUT);
+    private CompletionStage<StatusReply> status(PortCall call, StatusRequest request) {
+        if (!request.getDigest()) {
+            return service.get()
+                    .status(
+                            call.recipient(),
+                            request,
+                            Comparators.min(call.patience(), STATUS_TIMEOUT));
+        }
+        Optional<CallFailure> refusal = adminRefusal(call, "a digest");
+        return refusal.isPresent()
+                ? CompletableFuture.failedStage(refusal.get())
+                : service.get().status(call.recipient(), request, call.patience());
     }
 
     private void addAdminMethods() {
@@ -207,21 +219,39 @@ final class PortMethods extends HandlerRegistry {
                         (call, headers) -> {
                             PortCall begun = PortCall.of(call, headers);
                             Optional<CallFailure> refusal = refusal(begun, name);
-                            return refusal.isPresent()
-                                    ? refuse(call, refusal.get())
-                                    : handler.apply(begun).startCall(call, headers);
+                            if (refusal.isPresent()) {
+                                return refuse(call, refusal.get());
+                            }
+                            connections.onAllowed(call.getAttributes());
+                            return handler.apply(begun).startCall(call, headers);
                         }));
     }
 
     private Optional<CallFailure> refusal(PortCall call, String method) {
         String name = method.substring(method.indexOf('/') + 1);
-        Optional<CallFailure> refusal =
-                method.startsWith(ADMIN)
-                        ? guard.refusal(call.caller(), Role.ADMIN, name)
-                                .or(() -> guard.closedTo(call.caller()))
-                        : guard.refusal(call.caller(), Role.READ, name);
-        refusal.ifPresent(
-                why -> LOG.warn("refuses {} from {}: {}", name, call.caller(), why.getMessage()));
+        return method.startsWith(ADMIN)
+                ? adminRefusal(call, name)
+                : logged(call, name, guard.refusal(call.caller(), Role.READ, name));
+    }
+
+    private Optional<CallFailure> adminRefusal(PortCall call, String name) {
+        return logged(
+                call,
+                name,
+                guard.refusal(call.caller(), Role.ADMIN, name)
+                        .or(() -> guard.closedTo(call.caller())));
+    }
+
+    /** Warns of one refusal a second at most, so that strangers cannot flood the log. */
+    private Optional<CallFailure> logged(
+            PortCall call, String name, Optional<CallFailure> refusal) {
+        long now = System.nanoTime();
+        long last = warnedNanos.get();
+        if (refusal.isPresent()
+                && now - last >= WARNING_NANOS
+                && warnedNanos.compareAndSet(last, now)) {
+            LOG.warn("refuses {} from {}: {}", name, call.caller(), refusal.get().getMessage());
+        }
         return refusal;
     }
 

@@ -1,12 +1,15 @@
 package io.quorate.admin.port;
 
 import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.grpc.HandlerRegistry;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.NettySslContextServerCredentials;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
@@ -20,6 +23,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
@@ -28,6 +34,11 @@ final class PortServer implements AutoCloseable {
 
     private static final int REQUEST_BYTES_MAX = 1 << 20;
     private static final int CALLS_PER_CONNECTION_MAX = 64;
+    private static final int CALL_THREADS = 2;
+
+    /** A connection may cancel {@link #CALLS_PER_CONNECTION_MAX} calls a second, over this time. */
+    private static final int CANCEL_WINDOW_SECONDS = 10;
+
     private static final long HANDSHAKE_SECONDS = 10;
     private static final long IDLE_SECONDS = 300;
 
@@ -39,6 +50,8 @@ final class PortServer implements AutoCloseable {
 
     private static final long CLOSE_SECONDS_MAX = 10;
 
+    private final EventLoopGroup network;
+    private final ExecutorService calls;
     private final Server server;
 
     /**
@@ -46,7 +59,11 @@ final class PortServer implements AutoCloseable {
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if it cannot
      */
-    PortServer(PortSettings settings, Optional<SSLContext> tls, HandlerRegistry methods) {
+    PortServer(
+            PortSettings settings,
+            Optional<SSLContext> tls,
+            HandlerRegistry methods,
+            PortConnections connections) {
         HostPort address = settings.address();
         InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
         if (socket.isUnresolved()) {
@@ -55,14 +72,23 @@ final class PortServer implements AutoCloseable {
                     address.toString(),
                     new UnknownHostException("the host is not known"));
         }
+        ServerCredentials credentials =
+                tls.map(context -> credentials(context, settings))
+                        .orElseGet(InsecureServerCredentials::create);
+        network = eventLoop();
+        calls = Executors.newFixedThreadPool(CALL_THREADS, threads("admin-calls"));
         server =
-                NettyServerBuilder.forAddress(
-                                socket,
-                                tls.map(context -> credentials(context, settings))
-                                        .orElseGet(InsecureServerCredentials::create))
+                NettyServerBuilder.forAddress(socket, credentials)
+                        .bossEventLoopGroup(network)
+                        .workerEventLoopGroup(network)
+                        .channelFactory(connections::newListener)
+                        .executor(calls)
                         .fallbackHandlerRegistry(methods)
                         .maxInboundMessageSize(REQUEST_BYTES_MAX)
                         .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
+                        .maxRstFramesPerWindow(
+                                CALLS_PER_CONNECTION_MAX * CANCEL_WINDOW_SECONDS,
+                                CANCEL_WINDOW_SECONDS)
                         .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                         .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
                         .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
@@ -74,6 +100,16 @@ final class PortServer implements AutoCloseable {
             close();
             throw cannotListen("the admin port", address.toString(), e);
         }
+    }
+
+    // Netty 4.1, which an application may bring, lacks the replacement.
+    @SuppressWarnings("deprecation")
+    private static EventLoopGroup eventLoop() {
+        return new NioEventLoopGroup(1, threads("admin-network"));
+    }
+
+    private static ThreadFactory threads(String name) {
+        return new ThreadFactoryBuilder().setDaemon(true).setNameFormat(name).build();
     }
 
     static ConsensusException cannotListen(String what, String address, IOException failure) {
@@ -114,5 +150,8 @@ final class PortServer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        network.shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+        calls.shutdown();
     }
 }

@@ -127,7 +127,6 @@ public final class GroupStatuses implements AutoCloseable {
                 .setPage(pages.apply(group));
         ProcessMemory.residentBytes().ifPresent(status::setMemoryBytes);
         space.addTo(status);
-        facts.concerns().get().forEach(concern -> StatusNotes.concern(status, concern));
         if (node.isPresent()) {
             HistoryStatus history = node.get().history();
             status.setGroup(group).setHistory(history.id().orElse(""));

@@ -95,7 +95,8 @@ class ApplicationPagesTest {
                                     List.of(
                                             new Concern(
                                                     "a", "it is slow", "look", "quorate status")));
-            application.concerns.add(new Concern("b", "a file expires", "renew it", ""));
+            Group.of(replica)
+                    .addConcerns(() -> List.of(new Concern("b", "a file expires", "renew it", "")));
             await(() -> state(application.json(1, "/cluster")).equals("degraded"));
             await(
                     () ->
@@ -180,7 +181,7 @@ class ApplicationPagesTest {
         String users = UsersText.line(token, Role.READ, Optional.empty());
         try (ShownApplication application =
                 new ShownApplication(folder, 1, Optional.of(UsersText.read(users)))) {
-            application.startNode(1).add(7, application.members, new Stateless());
+            Replica replica = application.startNode(1).add(7, application.members, new Stateless());
             String other = "Bearer " + TokenText.make("ann");
             for (String path :
                     List.of(
@@ -199,6 +200,17 @@ class ApplicationPagesTest {
                         .isEqualTo(200);
             }
             assertThat(application.get(1, "/groups/7/health/live").statusCode()).isEqualTo(200);
+
+            Group.of(replica)
+                    .sessions()
+                    .orElseThrow()
+                    .fail(new ConsensusError.StorageFailed("a secret"));
+            for (String path : List.of("/groups/7/health/live", "/groups/7/health/ready")) {
+                assertThat(application.get(1, path).statusCode()).isEqualTo(503);
+                assertThat(application.get(1, path).body().strip()).isIn("failed", "not ready");
+                assertThat(application.get(1, path, "Authorization", "Bearer " + token).body())
+                        .contains("a secret");
+            }
         }
     }
 }

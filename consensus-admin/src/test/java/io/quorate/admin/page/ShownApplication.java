@@ -8,7 +8,6 @@ import io.quorate.admin.access.Users;
 import io.quorate.admin.status.GroupStatuses;
 import io.quorate.admin.status.NodeFacts;
 import io.quorate.api.Bytes;
-import io.quorate.api.Concern;
 import io.quorate.api.Decision;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -37,14 +36,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** The nodes of an application with their pages, which ask each other for their status directly. */
 final class ShownApplication implements AutoCloseable {
-
-    /** The concerns that each node reports. */
-    final List<Concern> concerns = new CopyOnWriteArrayList<>();
 
     final List<Member> members;
     private final Path folder;
@@ -91,7 +86,7 @@ final class ShownApplication implements AutoCloseable {
     }
 
     private NodeFacts facts(int node) {
-        return new NodeFacts("thrift", "wal", folder(node), () -> concerns);
+        return new NodeFacts("thrift", "wal", folder(node));
     }
 
     private void show(int node, AutoCloseable replicas, GroupStatuses status) throws IOException {

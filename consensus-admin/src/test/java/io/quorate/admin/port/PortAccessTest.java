@@ -1,6 +1,7 @@
 package io.quorate.admin.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.admin.access.TokenText;
@@ -10,13 +11,17 @@ import io.quorate.admin.v1.BackupRequest;
 import io.quorate.admin.v1.MembersRequest;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
+import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.support.OpenParts;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -102,6 +107,13 @@ class PortAccessTest {
         return methods.stream().map(method -> client.outcome(method).getCode()).toList();
     }
 
+    private static void digest(PortClient client) {
+        client.call(
+                PortClient.KV + "Status",
+                StatusRequest.newBuilder().setDigest(true).build(),
+                StatusReply.getDefaultInstance());
+    }
+
     @Test
     void eachRoleHasItsCallsAndNoOthers() throws IOException {
         String reader = TokenText.make("reader");
@@ -128,6 +140,8 @@ class PortAccessTest {
             assertThat(codes(client().showing(token), READS)).doesNotContainAnyElementsOf(DENIALS);
             assertThat(codes(client().showing(token), ADMINISTRATION))
                     .containsOnly("PERMISSION_DENIED");
+            assertThatThrownBy(() -> digest(client().showing(token)))
+                    .hasMessageContaining("needs the role admin");
         }
         List<String> quick =
                 ADMINISTRATION.stream().filter(name -> !name.endsWith("Leadership")).toList();
@@ -140,7 +154,32 @@ class PortAccessTest {
     void closedAdministrationLeavesTheStatus() {
         start(Map.of("admin", "closed"));
         assertThat(codes(client(), ADMINISTRATION)).containsOnly("ADMIN_CLOSED");
+        assertThatThrownBy(() -> digest(client())).hasMessageContaining("administration is closed");
         assertThat(client().status().getMode()).isEqualTo("application");
+    }
+
+    @Test
+    void silentConnectionsAreLimitedAndLockNobodyOut() throws IOException {
+        start(Map.of());
+        HostPort address = HostPort.parse(port());
+        // This is the start of HTTP/2, so that no timeout of the handshake closes a connection.
+        byte[] greeting =
+                Bytes.utf8("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0").toByteArray();
+        List<Socket> silent = new ArrayList<>();
+        for (int i = 0; i < PortConnections.CONNECTIONS_MAX; i++) {
+            Socket socket = parts.add(new Socket(address.host(), address.port()));
+            socket.getOutputStream().write(greeting);
+            assertThat(socket.getInputStream().read()).isNotNegative();
+            silent.add(socket);
+        }
+
+        assertThat(client().status().getMode()).isEqualTo("application");
+
+        Socket oldest = silent.get(0);
+        oldest.setSoTimeout(30_000);
+        assertThatCode(() -> oldest.getInputStream().readAllBytes())
+                .as("the oldest connection ends")
+                .doesNotThrowAnyException();
     }
 
     @Test

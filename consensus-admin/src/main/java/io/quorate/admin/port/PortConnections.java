@@ -1,0 +1,67 @@
+package io.quorate.admin.port;
+
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.net.SocketAddress;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Limits the connections of an admin port. At the limit, a new connection replaces the oldest on
+ * which no call was allowed, so that strangers can neither use up the application's file
+ * descriptors nor lock operators out. If there is none, the new one is closed. All channels must
+ * share one event loop.
+ */
+final class PortConnections extends ChannelInboundHandlerAdapter {
+
+    static final int CONNECTIONS_MAX = 128;
+
+    /** The connections on which no call was allowed yet, oldest first. */
+    private final Set<Channel> strangers = new LinkedHashSet<>();
+
+    private int open;
+
+    /** Creates the channel at which the port listens. */
+    ServerChannel newListener() {
+        ServerChannel listener = new NioServerSocketChannel();
+        listener.pipeline().addLast(this);
+        return listener;
+    }
+
+    @Override
+    public synchronized void channelRead(ChannelHandlerContext context, Object accepted) {
+        Channel channel = (Channel) accepted;
+        if (open >= CONNECTIONS_MAX) {
+            Optional<Channel> oldest = strangers.stream().findFirst();
+            if (oldest.isEmpty()) {
+                channel.unsafe().closeForcibly();
+                return;
+            }
+            strangers.remove(oldest.get());
+            // Bypasses gRPC's graceful close, which waits for the caller.
+            oldest.get().unsafe().close(oldest.get().voidPromise());
+        }
+        open++;
+        strangers.add(channel);
+        channel.closeFuture().addListener(closed -> onClosed(channel));
+        context.fireChannelRead(channel);
+    }
+
+    private synchronized void onClosed(Channel channel) {
+        open--;
+        strangers.remove(channel);
+    }
+
+    /** Keeps a connection from being replaced, since a call was allowed on it. */
+    synchronized void onAllowed(Attributes connection) {
+        SocketAddress remote = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        strangers.removeIf(channel -> Objects.equals(channel.remoteAddress(), remote));
+    }
+}
