@@ -42,7 +42,7 @@ record AdminRequest(
             case "demote" -> admin.demote(id()).thenApply(ReplicaJson::of);
             case "remove" -> admin.remove(id()).thenApply(ReplicaJson::of);
             case "replace" -> admin.replace(id()).thenApply(ReplicaJson::of);
-            case "transfer" ->
+            case "transfer-leader" ->
                     (node == null ? admin.transferLeadership() : admin.transferLeadership(id()))
                             .thenApply(done -> ReplicaJson.of(replica));
             case "switch-engine" ->
@@ -54,7 +54,7 @@ record AdminRequest(
                     throw invalid(
                             "'"
                                     + operation
-                                    + "' is none of the operations members, add, promote, demote, remove, replace, transfer, switch-engine, snapshot and digest");
+                                    + "' is none of the operations members, add, promote, demote, remove, replace, transfer-leader, switch-engine, snapshot and digest");
         };
     }
 
