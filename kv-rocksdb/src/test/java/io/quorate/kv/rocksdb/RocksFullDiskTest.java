@@ -240,7 +240,10 @@ final class RocksFullDiskTest {
 
     @Test
     void readsAndWritesWaitForFileDescriptors() throws IOException {
-        List<String> limited = List.of("/bin/sh", "-c", "ulimit -n 512 && exec \"$@\"", "sh");
+        // Sizing the compiler's threads reads files, whose descriptors would be free a moment
+        // later.
+        String start = "ulimit -n 512 && exec \"$0\" -XX:-UseDynamicNumberOfCompilerThreads \"$@\"";
+        List<String> limited = List.of("/bin/sh", "-c", start);
         List<String> lines = new ArrayList<>();
         try (ChildProcess child =
                 new ChildProcess(limited, WithoutDescriptors.class, directory.toString())) {
