@@ -81,7 +81,11 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         return 0;
     }
 
-    /** As {@link #requiredVersionOf}, for a decoded command. Returns 0 by default. */
+    /**
+     * As {@link #requiredVersionOf}, for a decoded command. Returns 0 by default. A command that
+     * reaches the log although its version, 2 or higher, is not in use is rejected, also in a
+     * replay.
+     */
     protected int versionRequiredBy(C command) {
         return 0;
     }
@@ -217,6 +221,7 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         C command = commands.decode(decision.command());
         R result;
         try {
+            checkVersionInUse(command);
             result = execute(command);
         } catch (UncheckedIOException e) {
             throw e;
@@ -229,6 +234,22 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
             return result == null ? RETURNED_NULL : RETURNED.concat(results.encode(result));
         } catch (RuntimeException e) {
             return NOT_ENCODED.concat(Bytes.utf8(e.toString()));
+        }
+    }
+
+    /**
+     * Rejects a command that was submitted at a replica which did not know it, and so asked for no
+     * version. That replica has rejected it too. Version 1 may be required by commands from the
+     * time before versions.
+     */
+    private void checkVersionInUse(C command) {
+        GroupContext attached = context;
+        int required = attached == null ? 0 : versionRequiredBy(command);
+        if (attached != null && required > Math.max(1, attached.versionInUse())) {
+            throw new IllegalStateException(
+                    "the command requires version "
+                            + required
+                            + ", but was submitted at a replica that did not know so");
         }
     }
 

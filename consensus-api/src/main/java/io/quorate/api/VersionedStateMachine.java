@@ -22,6 +22,11 @@ public interface VersionedStateMachine extends StateMachine {
      * is refused until all members have that version. From the first such command on, a replica of
      * a lower version stops instead of applying it. Any thread may call this, so it must not read
      * the state.
+     *
+     * <p>Only the replica that submits a command asks this, and a later version must not raise the
+     * answer for a command that an earlier one knew. If {@link #apply} gets a command whose version
+     * is above {@link GroupContext#versionInUse}, an older replica has submitted it: reject it, as
+     * that one does.
      */
     default int requiredVersionOf(Bytes command) {
         return 0;

@@ -45,7 +45,12 @@ final class Holds extends TypedStateMachine<String, String> {
                                             words[1], Duration.ofMillis(Long.parseLong(words[2])));
             case "release" -> "" + groupContext().cancelTimer(words[1]);
             case "now" -> groupContext().position() + " " + groupContext().now().toEpochMilli();
-            case "new" -> "" + (version >= 2 && events.add("new"));
+            case "new" -> {
+                if (version < 2) {
+                    throw new IllegalArgumentException("unknown command");
+                }
+                yield "" + events.add("new");
+            }
             case "old" -> "old";
             default -> throw new IllegalArgumentException("unknown command");
         };

@@ -93,6 +93,24 @@ class RolloutTest {
         assertThat(join(group.replica(3).read(holds.get(3)::names))).containsExactly("new", "new");
     }
 
+    @ParameterizedTest
+    @CsvSource({"raft, 0", "paxos, 1"})
+    void aNewCommandThatAnOldReplicaSubmitsTakesEffectNowhereNorInAReplay(String engine, int old)
+            throws IOException {
+        create(engine, old);
+        restart(1, 2);
+
+        assertThatThrownBy(() -> submit(3, "new")).hasCauseInstanceOf(CommandFailedException.class);
+        assertThat(join(group.replica(1).read(holds.get(1)::names))).isEmpty();
+
+        restart(2, 2);
+        restart(3, 2);
+        assertThat(submit(3, "new")).isEqualTo("true");
+        for (int id : List.of(1, 2, 3)) {
+            assertThat(join(group.replica(id).read(holds.get(id)::names))).containsExactly("new");
+        }
+    }
+
     @Test
     void aReplicaThatDropsItsVersionStopsInsteadOfMissingATimer() throws IOException {
         create("raft", 1);
