@@ -99,7 +99,8 @@ final class ClusterRecoverCommand extends ClusterCommand {
                     out().printf(
                                     "%s begin with the state of cluster %s as of position %s%n",
                                     data.paths(), info.cluster(), info.position());
-                    printHint("next: start the replicas, each with an empty state machine");
+                    printHint(
+                            "next: start all replicas; if their state machines have files of their own, move those away first");
                 });
     }
 

@@ -152,7 +152,7 @@ final class StatusText {
     /** The command neither starts an application's replicas, nor sees their folders. */
     private static String applicationAdvice(NodeReplies nodes, int down, String again) {
         if (!nodes.verdict().state().serves()) {
-            return "start the nodes that are down; if they are lost for good: quorate cluster salvage --help";
+            return "start the nodes that are down; if they are lost for good, restore a backup, or see: quorate cluster salvage --help";
         }
         // A node with many groups cannot come back without its data.
         String remedy =

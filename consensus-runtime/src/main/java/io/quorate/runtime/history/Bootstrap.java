@@ -370,9 +370,10 @@ final class Bootstrap {
         if (store.hasManyGroups() && !store.record().isWarned()) {
             return Optional.empty();
         }
+        String has = store.beginning() == 0 ? "has no data" : "has a backup";
         return rule == FoundingRule.MANUAL && !isRequested
-                ? waiting(Kind.NOT_FOUNDED, "has no data, and founds a group only on request")
-                : waiting(Kind.NOT_FOUNDED, "has no data, and waits for the nodes %s", missing);
+                ? waiting(Kind.NOT_FOUNDED, "%s, and founds a group only on request", has)
+                : waiting(Kind.NOT_FOUNDED, "%s, and waits for the nodes %s", has, missing);
     }
 
     // The annotation that Error Prone asks for would be a dependency of applications.
