@@ -51,9 +51,9 @@ record PlantedMistake(String name, String file, String right, String wrong) {
                     .is(
                             "closing.position(), closing.order().asked().stream().map(id ->"
                                     + " Member.voter(id, \"sim:\" + id)).toList(), status"),
-            in("GenerationFactory", "a snapshot that was received is replaced by an empty one")
+            in("FirstStorage", "a snapshot that was received is replaced by an empty one")
                     .was("if (snapshots.current().isEmpty()) {")
-                    .is("if (generation.start() > 0) {"),
+                    .is("if (position > 0) {"),
             in("GenerationCatchUp", "a node with another engine never learns of it")
                     .was("transfer == null && mayBeBehind")
                     .is("false"),
