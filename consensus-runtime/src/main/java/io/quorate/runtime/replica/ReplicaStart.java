@@ -16,6 +16,7 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.generation.StoredEngines;
+import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
@@ -104,7 +105,7 @@ final class ReplicaStart {
 
     private SingleGroup open(OpenParts parts, boolean mayRejoin) {
         StorageProvider storages = repair.map(LogRepair::storage).orElse(plan.storage());
-        Storage storage = parts.add(factory.openStorage(storages, context));
+        Storage storage = parts.add(openStorage(storages));
         HistoryStore store = historyIn(storage);
         if (mayRejoin && store.interruptedJoin().isPresent()) {
             throw new DataLost(store.interruptedJoin().get());
@@ -147,6 +148,23 @@ final class ReplicaStart {
                     ? new DataLost(unusedHistory.get())
                     : e;
         }
+    }
+
+    /**
+     * By default, a storage of another engine is refused as such, even if that engine is missing.
+     */
+    private Storage openStorage(StorageProvider storages) {
+        if (plan.engineFactory().isEmpty()) {
+            try {
+                return storages.open(context);
+            } catch (ConsensusException e) {
+                if (!(e.error() instanceof ConsensusError.Mismatch mismatch
+                        && mismatch.actual().equals(StoredGroup.CHANGED))) {
+                    throw e;
+                }
+            }
+        }
+        return factory.openStorage(storages, context);
     }
 
     private static List<Concern> dataLoss(Group group) {
