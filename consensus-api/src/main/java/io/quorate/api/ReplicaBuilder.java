@@ -173,9 +173,9 @@ public final class ReplicaBuilder {
      * is off. If that needs data from peers, this method blocks until one supplies them, or the
      * thread is interrupted.
      *
-     * <p>A replica without data waits a few seconds at most for the peers that are up to say what
-     * they know of it. If it is being {@linkplain GroupAdmin#replace replaced}, this method blocks
-     * until it has the leader's snapshot.
+     * <p>A replica without data waits up to 10 s for the peers that are up to say what they know of
+     * it. If it is being {@linkplain GroupAdmin#replace replaced}, this method blocks until it has
+     * the leader's snapshot.
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if a name, a setting or an
      *     address is wrong, before anything is opened; otherwise with the error of the part that

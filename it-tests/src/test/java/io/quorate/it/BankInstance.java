@@ -92,6 +92,22 @@ final class BankInstance {
         }
     }
 
+    /** As Kubernetes does when the liveness probe fails. The instance must not be serving. */
+    void restartIfBroken() throws IOException, InterruptedException {
+        if (hasStopped()) {
+            process.destroyForcibly().waitFor();
+            start();
+        }
+    }
+
+    private boolean hasStopped() throws InterruptedException {
+        try {
+            return get("/actuator/health").body().contains("has stopped: ");
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
     /** A number that is odd while the instance serves, and changes before it is ended. */
     int life() {
         return life.get();

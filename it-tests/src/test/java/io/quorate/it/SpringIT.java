@@ -149,6 +149,10 @@ class SpringIT {
             Thread.sleep(50);
         }
         instance.start();
+        while (!change.isDone()) {
+            instance.restartIfBroken();
+            Thread.sleep(100);
+        }
         change.join();
         instance.awaitReady();
     }

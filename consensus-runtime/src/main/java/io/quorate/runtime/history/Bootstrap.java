@@ -120,17 +120,17 @@ final class Bootstrap {
     boolean awaitsAnswers(Survey survey, long waitedNanos) {
         List<NodeId> answered =
                 survey.hellos().stream().filter(this::isAnswer).map(Hello::from).toList();
-        return survey.links().stream()
-                .filter(
-                        link ->
-                                link.connected()
-                                        || link.problem().isEmpty()
-                                        || survey.hasHeard(link.peer()))
-                .filter(
-                        link ->
-                                !answered.contains(link.peer())
-                                        && !survey.older().containsKey(link.peer()))
-                .anyMatch(link -> waitedNanos < patienceNanos(link));
+        return waitedNanos < SILENT_NANOS
+                && survey.links().stream()
+                        .filter(
+                                link ->
+                                        link.connected()
+                                                || link.problem().isEmpty()
+                                                || survey.hasHeard(link.peer()))
+                        .anyMatch(
+                                link ->
+                                        !answered.contains(link.peer())
+                                                && !survey.older().containsKey(link.peer()));
     }
 
     /** A restored node neither joins a history with other data, nor founds one beside it. */
