@@ -22,4 +22,7 @@ module io.quorate.kv.etcd {
             io.quorate.kv.etcd.program.EtcdProgram;
     provides io.quorate.kv.protocol.KvFrontEndProvider with
             io.quorate.kv.etcd.EtcdFrontEndProvider;
+    provides io.quorate.kv.protocol.traffic.TrafficProvider with
+            io.quorate.kv.etcd.traffic.EtcdTraffic.Provider,
+            io.quorate.kv.etcd.traffic.KubernetesTraffic.Provider;
 }

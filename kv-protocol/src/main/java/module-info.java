@@ -9,8 +9,10 @@ module io.quorate.kv.protocol {
     exports io.quorate.kv.migration;
     exports io.quorate.kv.protocol;
     exports io.quorate.kv.protocol.batch;
+    exports io.quorate.kv.protocol.traffic;
 
     uses io.quorate.kv.migration.MigrationProvider;
     uses io.quorate.kv.protocol.KvFrontEndProvider;
     uses io.quorate.kv.protocol.KvProtocol;
+    uses io.quorate.kv.protocol.traffic.TrafficProvider;
 }

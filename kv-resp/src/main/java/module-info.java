@@ -19,4 +19,6 @@ module io.quorate.kv.resp {
             io.quorate.kv.resp.RespFrontEndProvider;
     provides io.quorate.kv.program.KvProgram with
             io.quorate.kv.resp.program.RespProgram;
+    provides io.quorate.kv.protocol.traffic.TrafficProvider with
+            io.quorate.kv.resp.traffic.RespTraffic.Provider;
 }

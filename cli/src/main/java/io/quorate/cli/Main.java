@@ -81,8 +81,8 @@ public final class Main extends BaseCommand implements Subcommands.Group {
             DnsCache.disable();
             Logging.bridge();
         }
-        if (ClassArchiveTraining.isRequested()) {
-            System.exit(new ClassArchiveTraining().run());
+        if (TrainingRun.isRequested()) {
+            System.exit(new TrainingRun().run(ClientPreload.isClientCommand(args)));
         }
         StandardOutput out = StandardOutput.open();
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);

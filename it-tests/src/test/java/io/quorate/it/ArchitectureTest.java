@@ -322,6 +322,7 @@ class ArchitectureTest {
                 "io.quorate.kv.etcd",
                 "io.quorate.kv.etcd.migrate",
                 "io.quorate.kv.etcd.service",
+                "io.quorate.kv.etcd.traffic",
                 "io.quorate.kv.grpc..");
     }
 

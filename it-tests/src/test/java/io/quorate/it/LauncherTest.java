@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the launcher script with a fake {@code java} that prints its arguments or environment. */
 @Timeout(60)
 class LauncherTest {
+
+    private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000);
 
     @TempDir Path directory;
 
@@ -158,6 +163,98 @@ class LauncherTest {
         assertThat(optionsOf(shell, "17.0.15", "17.0.15")).contains("SharedArchiveFile");
         assertThat(optionsOf(shell, "17.0.16", "17.0.15")).doesNotContain("SharedArchiveFile");
         assertThat(optionsOf(shell, "25", "17.0.15")).doesNotContain("SharedArchiveFile");
+    }
+
+    /** Installs the launcher with one jar and a Java 25, and prepares it with a fake training. */
+    private Path prepared(String shell) throws IOException, InterruptedException {
+        Path bin = Files.createDirectories(directory.resolve("my quorate/bin"));
+        Path lib = Files.createDirectories(directory.resolve("my quorate/lib")).toRealPath();
+        for (String script : List.of("quorate", "quorate-prepare")) {
+            Files.copy(
+                    Quorate.root().resolve("distribution/src/bin/" + script),
+                    bin.resolve(script),
+                    StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        Files.setLastModifiedTime(Files.writeString(lib.resolve("a.jar"), "one"), LONG_AGO);
+        Path home = Files.createDirectories(directory.resolve("jdk/bin")).getParent();
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
+        program(
+                "jdk/bin/java",
+                """
+                case "$*" in
+                *-XshowSettings*) echo "    java.home = %s" ;;
+                *-Xshare:dump*) echo classes >classes.jsa ;;
+                *AOTMode=create*) echo profiles >cache ;;
+                *quorate.training*) [ -z "${QUORATE_SERVER_DATA_DIR:-}" ] ;;
+                *) printf '<%%s>' "$@" ;;
+                esac
+                """
+                        .formatted(home));
+        Files.createSymbolicLink(directory.resolve("java"), home.resolve("bin/java"));
+        // The training fails if it sees this setting of a real node.
+        run(
+                List.of("sh", "-c", shell + " 'my quorate/bin/quorate-prepare'"),
+                Map.of("QUORATE_SERVER_DATA_DIR", "real"));
+        return lib;
+    }
+
+    private String launch(String shell, String command, String javaOptions)
+            throws IOException, InterruptedException {
+        return run(
+                List.of("sh", "-c", shell + " 'my quorate/bin/quorate' " + command),
+                Map.of("QUORATE_JAVA_OPTS", javaOptions));
+    }
+
+    @ParameterizedTest
+    @MethodSource("shells")
+    void onlyNodesUseTheAotCache(String shell) throws IOException, InterruptedException {
+        Path cache = prepared(shell).resolve("classes.jsa.aot");
+        for (String command : List.of("serve", "up")) {
+            assertThat(launch(shell, command, "-Xmx1g -XX:+UseSerialGC"))
+                    .contains("<-XX:AOTCache=" + cache + ">")
+                    .doesNotContain("-Xshare", "SharedArchiveFile");
+        }
+        assertThat(launch(shell, "bench", ""))
+                .contains("<-Dquorate.serving.cache=" + cache + ">", "SharedArchiveFile")
+                .doesNotContain("AOTCache");
+        assertThat(launch(shell, "kv", "")).contains("SharedArchiveFile").doesNotContain("AOT");
+    }
+
+    @Test
+    void optionsThatExcludeTheAotCacheLeaveTheClassArchive()
+            throws IOException, InterruptedException {
+        prepared("sh");
+        for (String option : List.of("-Xshare:off", "-javaagent:a.jar", "--add-modules=jdk.jfr")) {
+            assertThat(launch("sh", "serve", option))
+                    .contains("SharedArchiveFile")
+                    .doesNotContain("AOTCache");
+        }
+        assertThat(launch("sh", "serve", "-XX:AOTCache=own"))
+                .containsOnlyOnce("AOTCache")
+                .doesNotContain("SharedArchiveFile");
+    }
+
+    @Test
+    void theAotCacheOfOtherJarsIsIgnored() throws IOException, InterruptedException {
+        Path jar = prepared("sh").resolve("a.jar");
+        Files.setLastModifiedTime(Files.writeString(jar, "longer"), LONG_AGO);
+        assertThat(launch("sh", "serve", "")).doesNotContain("AOTCache");
+
+        Files.setLastModifiedTime(
+                Files.writeString(jar, "two"), FileTime.from(Instant.now().plusSeconds(60)));
+        assertThat(launch("sh", "serve", "")).doesNotContain("AOTCache");
+    }
+
+    @Test
+    void theAotCacheIsUsedOnlyByTheJavaThatMadeItEvenBehindAShim()
+            throws IOException, InterruptedException {
+        prepared("sh");
+        Files.delete(directory.resolve("java"));
+        program("java", "exec jdk/bin/java \"$@\"");
+        assertThat(launch("sh", "serve", "")).contains("AOTCache");
+
+        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.4\"\n");
+        assertThat(launch("sh", "serve", "")).doesNotContain("AOTCache");
     }
 
     @Test

@@ -13,11 +13,15 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** A connection to the server that is copied. Requests may be pipelined. */
-final class Source implements Closeable {
+/** A connection to a Redis server, such as the one that is copied. Requests may be pipelined. */
+public final class Source implements Closeable {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -49,6 +53,13 @@ final class Source implements Closeable {
         this.socket = socket;
         this.in = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
         this.out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
+    }
+
+    /** Connects without TLS and credentials. */
+    public static Source open(HostPort server, Duration timeout) throws IOException {
+        return open(
+                new SourceAddress(
+                        server, Optional.empty(), List.of(), OptionalInt.empty(), timeout));
     }
 
     /** Connects, and authenticates. */
@@ -101,7 +112,7 @@ final class Source implements Closeable {
     }
 
     /** Sends the queued requests, and reads the next reply. */
-    SourceReply read() throws IOException {
+    public SourceReply read() throws IOException {
         out.flush();
         return SourceReply.read(in);
     }
@@ -112,7 +123,7 @@ final class Source implements Closeable {
     }
 
     /** Sends a request and returns its reply. Throws a {@link Refusal} if the reply is an error. */
-    SourceReply require(String command, Object... arguments) throws IOException {
+    public SourceReply require(String command, Object... arguments) throws IOException {
         SourceReply reply = call(command, arguments);
         if (reply.isError()) {
             throw new Refusal(command, reply.text());

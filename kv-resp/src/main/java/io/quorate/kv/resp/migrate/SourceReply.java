@@ -20,7 +20,7 @@ import java.util.List;
  * @param content the line or the bulk string
  * @param elements the elements, if the reply is an array
  */
-record SourceReply(char kind, ByteBuffer content, List<SourceReply> elements) {
+public record SourceReply(char kind, ByteBuffer content, List<SourceReply> elements) {
 
     /**
      * The largest bulk string that is kept on the heap. A larger one goes to a temporary file, so
