@@ -43,6 +43,12 @@ class InvalidOptionsTest {
             server --tls|--tls is for a running cluster, which --endpoints or --dir names
             --json=same --report=same|--json and --report name the same file
             server --keys=0|--keys 0 is less than 1
+            server --pids=1|--pids needs --kubernetes
+            server --kubernetes --pids=1|--pids needs --etcd-endpoints
+            server --kubernetes --rates=5|--rates does not go with --kubernetes
+            server --kubernetes --dir=a|--dir does not go with --kubernetes: name a running cluster with --etcd-endpoints
+            server --kubernetes --etcd-endpoints=https://localhost:1|--etcd-endpoints cannot use TLS: https://localhost:1
+            server --kubernetes --sizes=1,2|--kubernetes takes one value each of --sizes, --outstanding, --engines, --transports and --stores
             counter --report=page.html|this benchmark has no page: leave out --report
             """)
     void invalidOptionIsNamed(String words, String problem) {

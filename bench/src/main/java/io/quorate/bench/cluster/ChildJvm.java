@@ -22,6 +22,8 @@ public final class ChildJvm {
     /** JVM options for a child that shares the machine's memory with a few other JVMs. */
     public static final List<String> SHARED_MEMORY = List.of("-Xms256m", "-XX:MaxRAMPercentage=15");
 
+    static final String AOT_CACHE = "-XX:AOTCache=";
+
     private static final int LAST_LINES = 5;
 
     private final String name;
@@ -46,6 +48,10 @@ public final class ChildJvm {
             Closer closer) {
         this.name = name;
         this.command = SameJava.command(main, options.toArray(String[]::new));
+        if (options.stream().anyMatch(option -> option.startsWith(AOT_CACHE))) {
+            // Java refuses to start with both a cache and the class archive of this JVM.
+            command.removeIf(option -> option.startsWith("-XX:SharedArchiveFile="));
+        }
         this.command.addAll(arguments);
         this.log = log;
         closer.register(this::kill);
@@ -70,6 +76,11 @@ public final class ChildJvm {
     /** The CPU time of this process; 0 if the system does not report it. */
     public static long parentCpuNanos() {
         return cpuNanos(ProcessHandle.current().info());
+    }
+
+    /** The CPU time of any process of this machine; 0 if the system does not report it. */
+    public static long cpuNanosOf(long pid) {
+        return ProcessHandle.of(pid).map(process -> cpuNanos(process.info())).orElse(0L);
     }
 
     public void start() throws IOException {

@@ -57,7 +57,7 @@ public final class ServerCluster {
                     new ChildJvm(
                             "node " + id,
                             ServerMain.class,
-                            ChildJvm.nodeOptions(List.of("-Xms64m", "-Xmx512m")),
+                            jvmOptions(),
                             List.of(configFile.toString(), id.toString()),
                             folder.resolve("node-" + id + ".log"),
                             closer);
@@ -70,6 +70,19 @@ public final class ServerCluster {
         }
         this.cluster = new Cluster<>(parts.engine() + "/" + parts.transport(), nodes, WAIT_TIMEOUT);
         this.client = connect(clientConfig(KvProtocol.DEFAULT, CALL_TIMEOUT));
+    }
+
+    /**
+     * The JVM options of nodes, with their AOT cache if the {@code quorate} script has found one.
+     */
+    private static List<String> jvmOptions() {
+        List<String> options =
+                new ArrayList<>(ChildJvm.nodeOptions(List.of("-Xms64m", "-Xmx512m")));
+        String cache = System.getProperty("quorate.serving.cache", "");
+        if (!cache.isEmpty()) {
+            options.add(ChildJvm.AOT_CACHE + cache);
+        }
+        return options;
     }
 
     public Cluster<ServerNode> cluster() {
@@ -93,6 +106,15 @@ public final class ServerCluster {
      * @throws IllegalArgumentException if the nodes do not serve the protocol
      */
     public KvClientConfig clientConfig(String protocol, Duration timeout) {
+        return new KvClientConfig(clientAddresses(protocol), timeout, true, protocol);
+    }
+
+    /**
+     * The addresses at which the nodes serve a protocol.
+     *
+     * @throws IllegalArgumentException if they do not serve it
+     */
+    public List<String> clientAddresses(String protocol) {
         List<String> addresses = new ArrayList<>();
         for (NodeConfig node : configs.values()) {
             Optional<String> address = node.clientAddress(protocol);
@@ -101,7 +123,7 @@ public final class ServerCluster {
             }
             addresses.add(address.get());
         }
-        return new KvClientConfig(addresses, timeout, true, protocol);
+        return addresses;
     }
 
     /** Writes a key that consists of the number. */

@@ -40,10 +40,20 @@ public record Measurement(
      */
     public static Measurement take(Load load, Duration length, StopRule rule)
             throws InterruptedException {
+        return take(load, leadIn(length), length, rule);
+    }
+
+    /** Like {@link #take(Load, Duration, StopRule)}, but without an unmeasured beginning. */
+    public static Measurement takeCold(Load load, Duration length) throws InterruptedException {
+        return take(load, Duration.ZERO, length, StopRule.NEVER);
+    }
+
+    private static Measurement take(Load load, Duration leadIn, Duration length, StopRule rule)
+            throws InterruptedException {
         try (load) {
             Target target = load.target();
             Outcomes outcomes = load.outcomes();
-            sleep(System.nanoTime() + leadIn(length).toNanos(), 0, outcomes, rule);
+            sleep(System.nanoTime() + leadIn.toNanos(), 0, outcomes, rule);
             long cpuBefore = target.cpuNanos();
             long syncsBefore = target.logSyncs();
             outcomes.startRecording();

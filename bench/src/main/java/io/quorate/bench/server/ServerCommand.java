@@ -11,7 +11,6 @@ import io.quorate.bench.throughput.ClusterReport;
 import io.quorate.bench.throughput.ClusterReportText;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.cli.command.Endpoints;
-import io.quorate.cli.local.LocalClusterConfig;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
@@ -47,7 +46,9 @@ import picocli.CommandLine.Mixin;
             "  quorate bench server --operations put --sizes 100,10000 --connections 1,50",
             "  quorate bench server --operations mixed --keys 2000000 --distribution zipfian",
             "  quorate bench server --endpoints db1:50051,db2:50051,db3:50051",
-            "  quorate bench server --dir my-cluster --operations put --rates 1000 --within 20"
+            "  quorate bench server --dir my-cluster --operations put --rates 1000 --within 20",
+            "  quorate bench server --kubernetes --seconds 5",
+            "  quorate bench server --kubernetes --etcd-endpoints localhost:2379 --pids 4711"
         })
 public final class ServerCommand implements Callable<Integer>, Endpoints.AskedByNameOnly {
 
@@ -64,15 +65,37 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
                     "--data");
 
     @Mixin private ServerOptions options = new ServerOptions();
+    @Mixin private KubernetesOptions kubernetes = new KubernetesOptions();
     @Mixin private Endpoints endpoints = new Endpoints();
     @Mixin private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {
+        if (kubernetes.isSelected()) {
+            return run.call(
+                    null, this::checkKubernetes, this::measureKubernetes, KubernetesReport::print);
+        }
         return run.call("engines", this::check, this::measure, ClusterReportText::print);
     }
 
+    private void checkKubernetes() {
+        kubernetes.check(run.given());
+        options.checkKubernetes(run.given());
+        // Throws if --timeout is invalid.
+        endpoints.timeout();
+    }
+
+    private KubernetesReport measureKubernetes(Consumer<String> progress)
+            throws IOException, InterruptedException {
+        KubernetesBenchmark benchmark =
+                new KubernetesBenchmark(options, endpoints.timeout(), progress);
+        return kubernetes.endpoints().isEmpty()
+                ? benchmark.onNewCluster()
+                : benchmark.onRunningCluster(kubernetes.endpoints(), kubernetes.pids);
+    }
+
     private void check() {
+        kubernetes.check(run.given());
         if (!endpoints.nameCluster()) {
             String why = "is for a running cluster, which --endpoints or --dir names";
             run.given().refuse(why, "--tls", "--tls-trust", "--tls-certificate", "--tls-key");
@@ -111,20 +134,8 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
 
     private ClusterBenchmark.Subject start(Combination parts, Closer closer)
             throws IOException, InterruptedException {
-        LocalClusterConfig local =
-                new LocalClusterConfig(
-                        "bench",
-                        parts.engine(),
-                        parts.transport(),
-                        "wal",
-                        parts.storage(),
-                        options.nodes);
-        ServerCluster servers = new ServerCluster(local, options.directory(), closer);
+        ServerCluster servers = options.startCluster(parts, closer);
         Cluster<ServerNode> cluster = servers.cluster();
-        cluster.start();
-        if (!servers.write(0).join().isDone()) {
-            throw new IllegalStateException("the cluster does not serve: " + cluster.describe());
-        }
         KvClientConfig config = servers.clientConfig(endpoints.protocol(), endpoints.timeout());
         return new ClusterBenchmark.Subject(
                 cluster,

@@ -1,13 +1,20 @@
 package io.quorate.bench.server;
 
+import com.google.common.io.Closer;
 import io.quorate.api.Providers;
+import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.cluster.ServerCluster;
+import io.quorate.bench.cluster.ServerNode;
 import io.quorate.bench.cluster.TemporaryFolder;
 import io.quorate.bench.command.Checks;
 import io.quorate.bench.command.Durations;
 import io.quorate.bench.throughput.ClusterOptions;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.bench.throughput.Workload;
+import io.quorate.cli.command.GivenOptions;
+import io.quorate.cli.local.LocalClusterConfig;
 import io.quorate.kv.KvStoreProvider;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +30,9 @@ final class ServerOptions extends ClusterOptions {
 
     private static final int CONNECTIONS_MAX = 1_024;
     private static final int ROUNDS_TO_COMPARE = 3;
+    private static final int KUBERNETES_SIZE = 1_024;
+    private static final int KUBERNETES_CLIENTS = 8;
+    private static final int KUBERNETES_ROUNDS = 5;
     private static final List<Integer> OUTSTANDING = List.of(1, 64);
 
     /**
@@ -176,6 +186,35 @@ final class ServerOptions extends ClusterOptions {
             transports.forEach(Checks::crossesProcesses);
             stores.forEach(KvStoreProvider.all()::named);
         }
+    }
+
+    /**
+     * Fills in the defaults of {@code --kubernetes}, which has one case, and checks all options.
+     */
+    void checkKubernetes(GivenOptions given) {
+        operations = List.of(Operation.TRANSACTION);
+        sizes = given.has("--sizes") ? sizes : List.of(KUBERNETES_SIZE);
+        outstanding = outstanding.isEmpty() ? List.of(KUBERNETES_CLIENTS) : outstanding;
+        rounds = rounds == null ? KUBERNETES_ROUNDS : rounds;
+        check(List.of());
+        Checks.require(
+                workloads().size() * combinations().size() == 1,
+                "--kubernetes takes one value each of --sizes, --outstanding, --engines, --transports and --stores");
+    }
+
+    /** Starts a cluster of these parts, and waits until it serves. */
+    ServerCluster startCluster(Combination parts, Closer closer)
+            throws IOException, InterruptedException {
+        LocalClusterConfig local =
+                new LocalClusterConfig(
+                        "bench", parts.engine(), parts.transport(), "wal", parts.storage(), nodes);
+        ServerCluster servers = new ServerCluster(local, directory, closer);
+        Cluster<ServerNode> cluster = servers.cluster();
+        cluster.start();
+        if (!servers.write(0).join().isDone()) {
+            throw new IllegalStateException("the cluster does not serve: " + cluster.describe());
+        }
+        return servers;
     }
 
     /**
