@@ -32,6 +32,7 @@ final class TrainingRun {
     private static final String SECONDS = "quorate.training";
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final long POLL_MILLIS = 250;
     private static final List<String> COMMANDS =
             List.of(
                     "kv put key value",
@@ -113,7 +114,7 @@ final class TrainingRun {
         boolean serves =
                 Deadline.after(START_TIMEOUT)
                         .await(
-                                50,
+                                POLL_MILLIS,
                                 () -> {
                                     if (exits.stream().anyMatch(CompletableFuture::isDone)) {
                                         throw new IllegalStateException("a node has stopped");

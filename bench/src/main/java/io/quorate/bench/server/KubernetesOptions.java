@@ -14,7 +14,7 @@ final class KubernetesOptions {
             description =
                     "Measures the light load of a Kubernetes API server instead, from a cold start:"
                             + " conditional creates and updates through etcd's API at all nodes, with a"
-                            + " watch. Defaults: --outstanding 8 --sizes 1024 --rounds 5; the rounds"
+                            + " watch. Defaults: --outstanding 8 --sizes 1024 --rounds 5 --seconds 5; the rounds"
                             + " follow each other on one cluster.")
     private boolean selected;
 

@@ -47,7 +47,7 @@ import picocli.CommandLine.Mixin;
             "  quorate bench server --operations mixed --keys 2000000 --distribution zipfian",
             "  quorate bench server --endpoints db1:50051,db2:50051,db3:50051",
             "  quorate bench server --dir my-cluster --operations put --rates 1000 --within 20",
-            "  quorate bench server --kubernetes --seconds 5",
+            "  quorate bench server --kubernetes",
             "  quorate bench server --kubernetes --etcd-endpoints localhost:2379 --pids 4711"
         })
 public final class ServerCommand implements Callable<Integer>, Endpoints.AskedByNameOnly {

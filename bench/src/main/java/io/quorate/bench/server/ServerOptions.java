@@ -33,6 +33,7 @@ final class ServerOptions extends ClusterOptions {
     private static final int KUBERNETES_SIZE = 1_024;
     private static final int KUBERNETES_CLIENTS = 8;
     private static final int KUBERNETES_ROUNDS = 5;
+    private static final Duration KUBERNETES_STRETCH = Duration.ofSeconds(5);
     private static final List<Integer> OUTSTANDING = List.of(1, 64);
 
     /**
@@ -195,6 +196,7 @@ final class ServerOptions extends ClusterOptions {
         operations = List.of(Operation.TRANSACTION);
         sizes = given.has("--sizes") ? sizes : List.of(KUBERNETES_SIZE);
         outstanding = outstanding.isEmpty() ? List.of(KUBERNETES_CLIENTS) : outstanding;
+        stretch = given.has("--seconds") ? stretch : KUBERNETES_STRETCH;
         rounds = rounds == null ? KUBERNETES_ROUNDS : rounds;
         check(List.of());
         Checks.require(

@@ -41,7 +41,7 @@ public abstract class ClusterOptions {
             paramLabel = "S",
             converter = Durations.Seconds.class,
             description = "How long each case runs in each round (default: 2).")
-    private Duration stretch = Duration.ofSeconds(2);
+    protected Duration stretch = Duration.ofSeconds(2);
 
     @Option(
             names = "--confidence",

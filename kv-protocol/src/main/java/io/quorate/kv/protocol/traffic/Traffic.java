@@ -15,6 +15,7 @@ public interface Traffic extends AutoCloseable {
     /** How many events the watch or subscription has received. */
     long events();
 
+    /** Disconnects. Keys may stay, unless the provider says otherwise. */
     @Override
     void close();
 }
