@@ -23,6 +23,6 @@ module io.quorate.kv.etcd {
     provides io.quorate.kv.protocol.KvFrontEndProvider with
             io.quorate.kv.etcd.EtcdFrontEndProvider;
     provides io.quorate.kv.protocol.traffic.TrafficProvider with
-            io.quorate.kv.etcd.traffic.EtcdTraffic.Provider,
-            io.quorate.kv.etcd.traffic.KubernetesTraffic.Provider;
+            io.quorate.kv.etcd.traffic.EtcdTrafficProvider,
+            io.quorate.kv.etcd.traffic.KubernetesTrafficProvider;
 }

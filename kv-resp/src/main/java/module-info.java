@@ -20,5 +20,5 @@ module io.quorate.kv.resp {
     provides io.quorate.kv.program.KvProgram with
             io.quorate.kv.resp.program.RespProgram;
     provides io.quorate.kv.protocol.traffic.TrafficProvider with
-            io.quorate.kv.resp.traffic.RespTraffic.Provider;
+            io.quorate.kv.resp.traffic.RespTrafficProvider;
 }

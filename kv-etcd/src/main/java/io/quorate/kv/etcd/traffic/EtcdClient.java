@@ -104,8 +104,9 @@ final class EtcdClient implements AutoCloseable {
     private record Replies<A>(HostPort node, Consumer<A> listener, CompletableFuture<A> first)
             implements StreamObserver<Message> {
 
+        // The method's marshaller parses replies of this type.
+        @SuppressWarnings("unchecked")
         @Override
-        @SuppressWarnings("unchecked") // The method's marshaller parses replies of this type.
         public void onNext(Message reply) {
             listener.accept((A) reply);
             first.complete((A) reply);

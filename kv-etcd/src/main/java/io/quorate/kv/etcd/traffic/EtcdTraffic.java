@@ -13,31 +13,11 @@ import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeRequest;
 import io.quorate.kv.protocol.traffic.Traffic;
 import io.quorate.kv.protocol.traffic.TrafficPlan;
-import io.quorate.kv.protocol.traffic.TrafficProvider;
-import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The common requests of etcd's clients: those of Kubernetes, plain puts, reads and leases. */
-public final class EtcdTraffic implements Traffic {
-
-    /** Provides this traffic as {@code etcd}. */
-    public static final class Provider implements TrafficProvider {
-        @Override
-        public String name() {
-            return "etcd";
-        }
-
-        @Override
-        public String description() {
-            return "Transactions, puts, reads and leases through etcd's API, with a watch.";
-        }
-
-        @Override
-        public Traffic open(TrafficPlan plan) throws IOException {
-            return new EtcdTraffic(plan, KubernetesTraffic.open(plan));
-        }
-    }
+final class EtcdTraffic implements Traffic {
 
     private static final int PAGE_KEYS = 20;
     private static final int LEASE_SECONDS = 600;
@@ -47,7 +27,7 @@ public final class EtcdTraffic implements Traffic {
     private final EtcdClient etcd;
     private final AtomicInteger steps = new AtomicInteger();
 
-    private EtcdTraffic(TrafficPlan plan, KubernetesTraffic objects) {
+    EtcdTraffic(TrafficPlan plan, KubernetesTraffic objects) {
         this.plan = plan;
         this.objects = objects;
         this.etcd = objects.etcd();

@@ -15,7 +15,6 @@ import io.quorate.kv.etcd.v3.WatchRequest;
 import io.quorate.kv.etcd.v3.WatchResponse;
 import io.quorate.kv.protocol.traffic.Traffic;
 import io.quorate.kv.protocol.traffic.TrafficPlan;
-import io.quorate.kv.protocol.traffic.TrafficProvider;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,25 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Writes as a Kubernetes API server does. Each step is one conditional write: a client creates an
  * object, and updates it in its next step. One watch receives all changes, with previous values.
  */
-public final class KubernetesTraffic implements Traffic {
-
-    /** Provides this traffic as {@code kubernetes}. */
-    public static final class Provider implements TrafficProvider {
-        @Override
-        public String name() {
-            return "kubernetes";
-        }
-
-        @Override
-        public String description() {
-            return "Conditional creates and updates through etcd's API, with a watch.";
-        }
-
-        @Override
-        public Traffic open(TrafficPlan plan) throws IOException {
-            return KubernetesTraffic.open(plan);
-        }
-    }
+final class KubernetesTraffic implements Traffic {
 
     /** A key, and the revision of its last change; 0 if the key does not exist. */
     record Stored(ByteString key, long revision) {}

@@ -3,7 +3,6 @@ package io.quorate.kv.resp.traffic;
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.traffic.Traffic;
 import io.quorate.kv.protocol.traffic.TrafficPlan;
-import io.quorate.kv.protocol.traffic.TrafficProvider;
 import io.quorate.kv.resp.migrate.Source;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,32 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The common commands of caches, locks and job queues. Each client has its own connection. */
-public final class RespTraffic implements Traffic {
-
-    /** Provides this traffic as {@code resp}. */
-    public static final class Provider implements TrafficProvider {
-        @Override
-        public String name() {
-            return "resp";
-        }
-
-        @Override
-        public String description() {
-            return "Common Redis commands on each type of key, a script, and a subscription.";
-        }
-
-        @Override
-        public Traffic open(TrafficPlan plan) throws IOException {
-            RespTraffic traffic = new RespTraffic(plan);
-            try {
-                traffic.subscribe();
-                return traffic;
-            } catch (IOException e) {
-                traffic.close();
-                throw new IOException(plan.nodes().get(0) + ": " + e.getMessage(), e);
-            }
-        }
-    }
+final class RespTraffic implements Traffic {
 
     private static final String SCRIPT =
             """
@@ -91,6 +65,17 @@ public final class RespTraffic implements Traffic {
 
     private RespTraffic(TrafficPlan plan) {
         this.plan = plan;
+    }
+
+    static RespTraffic open(TrafficPlan plan) throws IOException {
+        RespTraffic traffic = new RespTraffic(plan);
+        try {
+            traffic.subscribe();
+            return traffic;
+        } catch (IOException e) {
+            traffic.close();
+            throw new IOException(plan.nodes().get(0) + ": " + e.getMessage(), e);
+        }
     }
 
     private void subscribe() throws IOException {
