@@ -8,6 +8,7 @@ module io.quorate.runtime {
     exports io.quorate.runtime.backup;
     exports io.quorate.runtime.core;
     exports io.quorate.runtime.digest;
+    exports io.quorate.runtime.forward;
     exports io.quorate.runtime.generation;
     exports io.quorate.runtime.group;
     exports io.quorate.runtime.history;

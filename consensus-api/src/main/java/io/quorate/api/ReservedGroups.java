@@ -68,5 +68,11 @@ public final class ReservedGroups {
      */
     public static final int CALLS = 1 << 17;
 
+    /**
+     * The calls of clients that a server forwards to the leader of group 0, and their answers. Each
+     * further group has the next number.
+     */
+    public static final int FORWARDED_CALLS = 1 << 30;
+
     private ReservedGroups() {}
 }

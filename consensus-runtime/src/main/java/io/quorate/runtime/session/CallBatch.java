@@ -2,6 +2,7 @@ package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.forward.Run;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -9,6 +9,8 @@ import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.session.ClockReadings;
 import io.quorate.api.session.GroupTime;
+import io.quorate.runtime.forward.ForwardLink;
+import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.support.Fields;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -37,7 +39,7 @@ final class PeerClocks {
     private static final long ALONE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final EngineContext context;
-    private final SubmitLink link;
+    private final ForwardLink link;
     private final ClockReadings readings;
     private final GroupTime time;
     private final Announcements announcements;
@@ -61,7 +63,7 @@ final class PeerClocks {
      */
     PeerClocks(
             EngineContext context,
-            SubmitLink link,
+            ForwardLink link,
             ClockReadings readings,
             Announcements announcements,
             LongSupplier applied,
@@ -101,12 +103,12 @@ final class PeerClocks {
             long interval = hasAnswered(peer) ? refreshNanos : RETRY_NANOS;
             if (!peer.equals(context.self()) && (asked == null || nowNanos - asked >= interval)) {
                 askedNanos.put(peer, nowNanos);
-                send(peer, SubmitLink.Kind.CLOCK_REQUEST);
+                send(peer, ForwardLink.Kind.CLOCK_REQUEST);
             }
         }
     }
 
-    private void send(NodeId peer, SubmitLink.Kind kind) {
+    private void send(NodeId peer, ForwardLink.Kind kind) {
         Bytes reading =
                 Fields.write(
                         out -> {
@@ -127,7 +129,7 @@ final class PeerClocks {
         }
         announcements.read(peer, in);
         if (isRequest) {
-            send(peer, SubmitLink.Kind.CLOCK);
+            send(peer, ForwardLink.Kind.CLOCK);
         }
     }
 

@@ -12,11 +12,17 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
+import io.quorate.api.Transport;
+import io.quorate.api.TransportLimits;
 import io.quorate.api.session.ClockReadings;
+import io.quorate.runtime.forward.ForwardLink;
+import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
+import io.quorate.runtime.peer.PeerCalls;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +49,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private final EngineContext context;
     private final SubmitLimits limits;
     private final Lanes lanes;
-    private final SubmitLink link;
+    private final ForwardLink link;
 
     private final Deduplicator deduplicator;
     private final PeerClocks clocks;
@@ -79,7 +85,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         this.context = context;
         this.limits = limits;
         this.lanes = lanes;
-        this.link = new SubmitLink(context);
+        this.link = linkOf(context);
         PositionMarker firstBlank = PositionMarker.firstBlank(context);
         this.deduplicator = new Deduplicator(state, rows, this::onApplied, firstBlank::set);
         StateVersion version = deduplicator.context().own();
@@ -115,6 +121,21 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                     + " A state that survives restarts must be a DurableStateMachine")
                     .asException();
         }
+    }
+
+    private static ForwardLink linkOf(EngineContext context) {
+        Transport transport = context.transport();
+        context.limits()
+                .checkCommandFits(
+                        ForwardLink.ITEM_HEADER_BYTES,
+                        "the transport's payloadBytesMax",
+                        transport.payloadBytesMax());
+        return new ForwardLink(
+                new PeerCalls.Route(
+                        context.cluster(), context.self(), transport, ReservedGroups.SUBMIT),
+                new ForwardLink.Sizes(
+                        Math.min(transport.payloadBytesMax(), TransportLimits.CARRIED_BYTES_MAX),
+                        Integer.MAX_VALUE));
     }
 
     /**
@@ -184,17 +205,18 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         return Objects.requireNonNull(running, "the sessions are not started");
     }
 
-    private void onRun(NodeId from, SubmitLink.Kind kind, Run run) {
+    private void onRun(NodeId from, ForwardLink.Kind kind, Run run) {
         switch (kind) {
             case COMMAND ->
                     running()
                             .proposer
                             .relay(
                                     run,
-                                    outcomes -> link.send(from, SubmitLink.Kind.OUTCOME, outcomes));
+                                    outcomes ->
+                                            link.send(from, ForwardLink.Kind.OUTCOME, outcomes));
             case OUTCOME -> running().submitter.onOutcomes(run);
             case CLOCK_REQUEST, CLOCK -> {
-                boolean isRequest = kind == SubmitLink.Kind.CLOCK_REQUEST;
+                boolean isRequest = kind == ForwardLink.Kind.CLOCK_REQUEST;
                 for (Bytes reading : run.bodies()) {
                     clocks.onReading(from, reading, isRequest);
                 }

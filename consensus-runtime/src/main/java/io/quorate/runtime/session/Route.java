@@ -4,6 +4,8 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.forward.ForwardLink;
+import io.quorate.runtime.forward.Run;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +36,7 @@ final class Route {
 
     private final NodeId self;
     private final ConsensusEngine engine;
-    private final SubmitLink link;
+    private final ForwardLink link;
     private final PeerClocks clocks;
     private final SessionProposer proposer;
     private volatile @Nullable View view;
@@ -42,7 +44,7 @@ final class Route {
     Route(
             NodeId self,
             ConsensusEngine engine,
-            SubmitLink link,
+            ForwardLink link,
             PeerClocks clocks,
             SessionProposer proposer) {
         this.self = self;
@@ -79,13 +81,13 @@ final class Route {
 
     /**
      * Sends commands to {@code leader}. If that is this node, {@code callback} gets their outcomes;
-     * otherwise the outcomes arrive later, in a message over the {@link SubmitLink}.
+     * otherwise the outcomes arrive later, in a message over the {@link ForwardLink}.
      */
     void send(NodeId leader, Run commands, Consumer<Run> callback) {
         if (isLocal(leader)) {
             proposer.relay(commands, callback);
         } else {
-            link.send(leader, SubmitLink.Kind.COMMAND, commands);
+            link.send(leader, ForwardLink.Kind.COMMAND, commands);
         }
     }
 

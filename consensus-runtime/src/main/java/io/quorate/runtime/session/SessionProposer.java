@@ -8,6 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
+import io.quorate.runtime.forward.Run;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

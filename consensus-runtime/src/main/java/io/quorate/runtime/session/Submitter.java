@@ -5,6 +5,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.MemoryBudget;
 import java.time.Duration;

@@ -10,9 +10,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.PeerLink;
 import io.quorate.api.ReservedGroups;
-import io.quorate.api.Transport;
 import io.quorate.runtime.host.ManualLanes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +44,7 @@ class PeerCallsTest {
                         new PeerCalls.Route(
                                 new ClusterId("test"),
                                 self,
-                                new Network(self),
+                                new HandDelivered(self, listeners, this::send),
                                 ReservedGroups.CALLS),
                         lanes,
                         0);
@@ -58,6 +56,13 @@ class PeerCallsTest {
                 });
         calls.start();
         return calls;
+    }
+
+    private boolean send(Channel channel, Envelope envelope) {
+        if (listeners.containsKey(envelope.to()) && !isLost.test(envelope)) {
+            listeners.get(envelope.to()).onEnvelope(channel, envelope);
+        }
+        return true;
     }
 
     private CompletableFuture<Bytes> call(String topic) {
@@ -134,55 +139,5 @@ class PeerCallsTest {
         one.close();
         assertThat(errorOf(open)).isEqualTo(new ConsensusError.Closed());
         assertThat(errorOf(call("echo"))).isEqualTo(new ConsensusError.Closed());
-    }
-
-    private final class Network implements Transport {
-        private final NodeId self;
-
-        Network(NodeId self) {
-            this.self = self;
-        }
-
-        @Override
-        public void listen(int group, EnvelopeListener listener) {
-            listeners.put(self, listener);
-        }
-
-        @Override
-        public void unlisten(int group) {
-            listeners.remove(self);
-        }
-
-        @Override
-        public boolean send(Channel channel, Envelope envelope) {
-            if (listeners.containsKey(envelope.to()) && !isLost.test(envelope)) {
-                listeners.get(envelope.to()).onEnvelope(channel, envelope);
-            }
-            return true;
-        }
-
-        @Override
-        public void start() {}
-
-        @Override
-        public String address() {
-            return "node-" + self;
-        }
-
-        @Override
-        public int payloadBytesMax() {
-            return 1 << 20;
-        }
-
-        @Override
-        public void updatePeers(List<Member> members) {}
-
-        @Override
-        public List<PeerLink> links() {
-            return List.of();
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.runtime.session;
+package io.quorate.runtime.forward;
 
 import io.quorate.api.Bytes;
 import io.quorate.runtime.Invariant;
@@ -9,20 +9,20 @@ import java.util.List;
  *
  * @param first the sequence number of the first body
  */
-record Run(long session, long first, List<Bytes> bodies) {
+public record Run(long session, long first, List<Bytes> bodies) {
 
     /**
      * The maximum number of commands in one {@code Run}. It is small because their results are
      * returned together, so the first command waits for the last.
      */
-    static final int LENGTH_MAX = 128;
+    public static final int LENGTH_MAX = 128;
 
-    static Run of(long session, long sequence, Bytes body) {
+    public static Run of(long session, long sequence, Bytes body) {
         return new Run(session, sequence, List.of(body));
     }
 
     /** Whether a command or outcome with this session and sequence number may be appended. */
-    boolean isContinuedBy(long nextSession, long sequence) {
+    public boolean isContinuedBy(long nextSession, long sequence) {
         return nextSession == session
                 && sequence == first + bodies.size()
                 && bodies.size() < LENGTH_MAX;
@@ -32,7 +32,7 @@ record Run(long session, long first, List<Bytes> bodies) {
      * Returns a run with the same session and sequence numbers, which holds one outcome for each
      * command.
      */
-    Run answeredBy(List<Bytes> outcomes) {
+    public Run answeredBy(List<Bytes> outcomes) {
         Invariant.check(
                 outcomes.size() == bodies.size(),
                 "%d commands have %d outcomes",

@@ -1,15 +1,13 @@
-package io.quorate.runtime.session;
+package io.quorate.runtime.forward;
 
 import io.quorate.api.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
-import io.quorate.api.EngineContext;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
-import io.quorate.api.TransportLimits;
+import io.quorate.runtime.peer.PeerCalls;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,24 +15,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sends and receives the commands that are forwarded to the leader, their outcomes, and clock
- * readings, under the reserved group number {@link ReservedGroups#SUBMIT}. The items of one kind
- * that a thread sends to a peer during one {@link Burst} share an envelope, as far as they fit.
- * Thread-safe.
+ * Carries what a follower forwards to its leader, the outcomes, and clock readings. The items of
+ * one kind that a thread sends to a peer during one {@link Burst} share an envelope, as far as they
+ * fit. Items may be lost, duplicated and reordered. Thread-safe.
  */
-final class SubmitLink {
-
+public final class ForwardLink {
     private static final int BATCH_BYTES_MAX = 256 << 10;
-    private static final int ITEM_HEADER_BYTES = 2 * Long.BYTES + Integer.BYTES;
+
+    /** What an item takes in an envelope beside its body. */
+    public static final int ITEM_HEADER_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     /**
      * The kinds of envelopes, by their ordinals. Each contains a list of items: a session, a
      * sequence number, and a body with its length. The numbers pair an outcome with its command.
      */
-    enum Kind {
-        /** Session commands for the leader to propose. */
+    public enum Kind {
+        /** Commands or calls for the leader. */
         COMMAND,
-        /** The encoded {@link Outcome}s of forwarded commands. */
+        /** The outcomes of those. */
         OUTCOME,
         /** A reading of the sender's wall clock, with a request for a reading of the receiver's. */
         CLOCK_REQUEST,
@@ -45,14 +43,25 @@ final class SubmitLink {
     private static final List<Kind> KINDS = List.of(Kind.values());
 
     /** Receives the items of an envelope on a thread of the transport, and must not block. */
-    interface Receiver {
+    public interface Receiver {
         void onRun(NodeId from, Kind kind, Run run);
     }
 
+    /**
+     * The sizes of envelopes.
+     *
+     * @param largeBytesMax that of the largest, which has a single item
+     * @param messageBytesMax larger ones take the channel for bulk data, where they delay no
+     *     message of the engine
+     */
+    public record Sizes(int largeBytesMax, int messageBytesMax) {}
+
     private record Destination(NodeId peer, Kind kind) {}
 
-    private final EngineContext context;
+    private final PeerCalls.Route route;
     private final Transport transport;
+    private final Sizes sizes;
+    private volatile Receiver ofUnsent = (to, kind, run) -> {};
 
     /**
      * The commands and other items that wait to be sent, by destination. Every thread that adds
@@ -61,21 +70,17 @@ final class SubmitLink {
      */
     private final Map<Destination, List<Run>> unsent = new HashMap<>();
 
-    SubmitLink(EngineContext context) {
-        this.context = context;
-        this.transport = context.transport();
-        context.limits()
-                .checkCommandFits(
-                        ITEM_HEADER_BYTES,
-                        "the transport's payloadBytesMax",
-                        transport.payloadBytesMax());
+    public ForwardLink(PeerCalls.Route route, Sizes sizes) {
+        this.route = route;
+        this.transport = route.transport();
+        this.sizes = sizes;
     }
 
     /**
      * Whether every node sends an item with this body, whatever its limits. A larger one arrives
      * only from a node whose payload limit holds it.
      */
-    boolean isSentByAll(Bytes body) {
+    public boolean isSentByAll(Bytes body) {
         return ITEM_HEADER_BYTES + (long) body.size()
                 <= Math.min(transport.payloadBytesMax(), smallBytesMax());
     }
@@ -84,19 +89,23 @@ final class SubmitLink {
         return Math.min(BATCH_BYTES_MAX, transport.carriedBytesMax());
     }
 
-    /** Whether an item with this body fits into an envelope. Others are not sent. */
-    private boolean fits(Bytes body) {
-        int ownBytesMax = Math.min(transport.payloadBytesMax(), TransportLimits.CARRIED_BYTES_MAX);
-        return body.size() <= Math.max(smallBytesMax(), ownBytesMax) - ITEM_HEADER_BYTES;
+    /** The size of the largest body that is sent. Larger ones are dropped. */
+    public int bodyBytesMax() {
+        return Math.max(smallBytesMax(), sizes.largeBytesMax) - ITEM_HEADER_BYTES;
     }
 
-    void listen(Receiver receiver) {
+    /** Sets who gets the items that the transport has refused, with the node they were for. */
+    void onUnsent(Receiver receiver) {
+        ofUnsent = receiver;
+    }
+
+    public void listen(Receiver receiver) {
         transport.listen(
-                ReservedGroups.SUBMIT,
+                route.number(),
                 EnvelopeListener.prompt(
                         (channel, envelope) -> {
-                            if (envelope.cluster().equals(context.cluster())
-                                    && envelope.to().equals(context.self())
+                            if (envelope.cluster().equals(route.cluster())
+                                    && envelope.to().equals(route.self())
                                     && envelope.kind() < KINDS.size()) {
                                 Burst.run(() -> deliver(envelope, receiver));
                             }
@@ -127,7 +136,7 @@ final class SubmitLink {
         return runs;
     }
 
-    void send(NodeId to, Kind kind, Run run) {
+    public void send(NodeId to, Kind kind, Run run) {
         Destination destination = new Destination(to, kind);
         synchronized (unsent) {
             unsent.computeIfAbsent(destination, unused -> new ArrayList<>()).add(run);
@@ -182,26 +191,31 @@ final class SubmitLink {
      * The bytes that an item with this body takes in an envelope; 0 if it is too large to be sent.
      */
     private int bytesOf(Bytes body) {
-        return fits(body) ? ITEM_HEADER_BYTES + body.size() : 0;
+        return body.size() <= bodyBytesMax() ? ITEM_HEADER_BYTES + body.size() : 0;
     }
 
     private void sendEnvelope(Destination destination, ByteBuffer items) {
         if (items.position() == 0) {
             return;
         }
-        transport.send(
-                Channel.MESSAGES,
+        Bytes payload = Bytes.wrap(items.array(), items.arrayOffset(), items.position());
+        Envelope envelope =
                 new Envelope(
-                        context.cluster(),
-                        ReservedGroups.SUBMIT,
+                        route.cluster(),
+                        route.number(),
                         0,
-                        context.self(),
+                        route.self(),
                         destination.peer,
                         KINDS.indexOf(destination.kind),
-                        Bytes.wrap(items.array(), items.arrayOffset(), items.position())));
+                        payload);
+        if (!transport.send(
+                payload.size() > sizes.messageBytesMax ? Channel.BULK : Channel.MESSAGES,
+                envelope)) {
+            decode(payload).forEach(run -> ofUnsent.onRun(destination.peer, destination.kind, run));
+        }
     }
 
-    void close() {
-        transport.unlisten(ReservedGroups.SUBMIT);
+    public void close() {
+        transport.unlisten(route.number());
     }
 }
