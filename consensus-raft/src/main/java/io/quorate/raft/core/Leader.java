@@ -34,6 +34,7 @@ final class Leader implements Role {
     private final LeadershipTransfer transfer;
     private final PriorityTakeover takeover;
     private final HeartbeatPace pace;
+    private final CommitNotice notice = new CommitNotice();
     private final long ownTerm;
     private final long firstIndexOfTerm;
     private long uncommittedBytes;
@@ -130,14 +131,22 @@ final class Leader implements Role {
         sinceHeartbeatTicks++;
         if (sinceHeartbeatTicks >= pace.intervalTicks(node.now())) {
             sinceHeartbeatTicks = 0;
-            replication.heartbeat(effects);
+            heartbeat(effects);
             transfer.heartbeat();
         }
     }
 
+    private void heartbeat(Effects<RaftMessage> effects) {
+        replication.heartbeat(effects);
+        notice.onSent();
+    }
+
     @Override
     public long quietTicks() {
-        return hasOpenRequests() ? 0 : pace.intervalTicks(node.now()) - sinceHeartbeatTicks - 1L;
+        long untilHeartbeat = (long) pace.intervalTicks(node.now()) - sinceHeartbeatTicks;
+        return hasOpenRequests()
+                ? 0
+                : Math.min(untilHeartbeat, Math.max(1, notice.ticksLeft(node.now()))) - 1;
     }
 
     @Override
@@ -219,6 +228,7 @@ final class Leader implements Role {
         for (long i = Math.max(before, log.baseIndex()) + 1; i <= node.commitIndex(); i++) {
             uncommittedBytes -= log.size(i);
         }
+        notice.onCommitted(node.now());
         membership.advance(effects);
     }
 
@@ -259,9 +269,13 @@ final class Leader implements Role {
         if (reads.hasUnasked() && hasCommittedInTerm()) {
             reads.startRound(node.commitIndex(), replication.nextSequence());
             confirmReads(effects);
-            replication.heartbeat(effects);
+            heartbeat(effects);
         }
-        replication.sendNew(effects);
+        if (replication.sendNew(effects)) {
+            notice.onSent();
+        } else if (notice.ticksLeft(node.now()) <= 0) {
+            heartbeat(effects);
+        }
         transfer.proceed(effects);
     }
 

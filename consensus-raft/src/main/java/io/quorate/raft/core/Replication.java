@@ -173,15 +173,22 @@ final class Replication {
         peers.forEach((id, progress) -> send(id, progress, true, effects));
     }
 
-    /** Sends the entries that each peer lacks, as far as its in-flight limits allow. */
-    void sendNew(Effects<RaftMessage> effects) {
-        peers.forEach(
-                (id, progress) -> {
-                    boolean more = true;
-                    while (more && progress.nextIndex() <= log.lastIndex()) {
-                        more = send(id, progress, false, effects);
-                    }
-                });
+    /**
+     * Sends the entries that each peer lacks, as far as its in-flight limits allow, and returns
+     * whether every peer got some.
+     */
+    boolean sendNew(Effects<RaftMessage> effects) {
+        boolean reachesAll = true;
+        for (Map.Entry<NodeId, Progress> peer : peers.entrySet()) {
+            Progress progress = peer.getValue();
+            long before = sequence;
+            boolean more = true;
+            while (more && progress.nextIndex() <= log.lastIndex()) {
+                more = send(peer.getKey(), progress, false, effects);
+            }
+            reachesAll &= sequence > before;
+        }
+        return reachesAll;
     }
 
     /**
