@@ -183,7 +183,10 @@ public final class Bytes implements Comparable<Bytes> {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Bytes bytes && compareTo(bytes) == 0;
+        return other instanceof Bytes that
+                && size == that.size
+                && Arrays.equals(
+                        array, offset, offset + size, that.array, that.offset, that.offset + size);
     }
 
     @Override

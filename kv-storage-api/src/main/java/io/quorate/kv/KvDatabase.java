@@ -127,6 +127,11 @@ public interface KvDatabase extends AutoCloseable {
      */
     CompletionStage<ChangePage> changes(ChangeQuery query, ReadMode mode);
 
+    /** All {@link #changes} that this node has applied, if it can tell them at once. Internal. */
+    default Optional<ChangePage> appliedChanges(ChangeQuery query) {
+        return Optional.empty();
+    }
+
     /**
      * Adds a listener, which is called whenever there may be more {@link #changes}. It must return
      * quickly.

@@ -1,7 +1,5 @@
 package io.quorate.kv;
 
-import java.util.regex.Pattern;
-
 /**
  * One version of a program.
  *
@@ -10,10 +8,8 @@ import java.util.regex.Pattern;
  */
 public record ProgramId(String name, int version) {
 
-    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
-
     public ProgramId {
-        if (!NAME.matcher(name).matches() || version < 1) {
+        if (!isName(name, 32) || name.charAt(0) < 'a' || version < 1) {
             throw new KvException(
                     new KvError.Invalid(
                             "a program needs a name of 1 to 32 lower-case letters, digits or '-', and a version from 1 up, not '"
@@ -21,6 +17,19 @@ public record ProgramId(String name, int version) {
                                     + "' and "
                                     + version));
         }
+    }
+
+    /** Whether a text is 1 to {@code lengthMax} lower-case letters, digits or '-'. Internal. */
+    public static boolean isName(String text, int lengthMax) {
+        boolean isName = !text.isEmpty() && text.length() <= lengthMax;
+        for (int i = 0; isName && i < text.length(); i++) {
+            char letter = text.charAt(i);
+            isName =
+                    (letter >= 'a' && letter <= 'z')
+                            || (letter >= '0' && letter <= '9')
+                            || letter == '-';
+        }
+        return isName;
     }
 
     @Override

@@ -28,6 +28,12 @@ public final class Programs {
      */
     public static final String LIMITED_CALL = "limited-call";
 
+    /**
+     * The reserved program name that nodes announce to each other to show that they can apply
+     * merged calls of a {@link BatchProgram}.
+     */
+    public static final String MERGED_CALL = "merged-batch-call";
+
     private final Map<ProgramId, KvProgram> programs = new LinkedHashMap<>();
     private final Map<String, Integer> newestVersions = new HashMap<>();
 
@@ -72,7 +78,7 @@ public final class Programs {
         } catch (KvException e) {
             throw new IllegalArgumentException(type + ": " + e.getMessage(), e);
         }
-        if (id.name().equals(RESERVED_NAME) || id.name().equals(LIMITED_CALL)) {
+        if (isReserved(id.name())) {
             throw new IllegalArgumentException(
                     type + ": the name '" + id.name() + "' is reserved; choose another");
         }
@@ -87,6 +93,13 @@ public final class Programs {
                             + id
                             + "; remove one of them");
         }
+    }
+
+    /**
+     * Whether a name stands for a feature of the nodes, and not for a program that clients call.
+     */
+    public static boolean isReserved(String name) {
+        return name.equals(RESERVED_NAME) || name.equals(LIMITED_CALL) || name.equals(MERGED_CALL);
     }
 
     /** All versions of all programs. */

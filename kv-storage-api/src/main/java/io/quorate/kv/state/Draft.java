@@ -29,7 +29,7 @@ final class Draft {
     private static final int OVERHEAD_BYTES = 32;
 
     private static final int CACHED_READS_MAX = 4_096;
-    private static final int CACHED_VALUE_BYTES_MAX = 2 << 10;
+    private static final int CACHED_BYTES_MAX = 8 << 20;
 
     /** What the program run that uses this draft may do. */
     enum Mode {
@@ -48,11 +48,13 @@ final class Draft {
     private final Charges charges;
 
     /**
-     * Caches small values from the underlying state, since a write to a table reads its key's old
-     * value again. The cache affects neither results nor the work that a call is charged.
+     * Caches values from the underlying state, since a write to a table reads its key's old value
+     * again, and each call of a script reads its text. The cache affects neither results nor the
+     * work that a call is charged.
      */
     private final Map<WriteSet.QualifiedKey, Optional<Bytes>> reads = new HashMap<>();
 
+    private long cachedBytes;
     private @Nullable ScanCache scans;
     private final List<Bytes> events = new ArrayList<>();
 
@@ -120,8 +122,9 @@ final class Draft {
         Optional<Bytes> value = reads.get(place);
         if (value == null) {
             value = below.get(family, key);
-            if (reads.size() < CACHED_READS_MAX
-                    && key.size() + sizeOf(value) <= CACHED_VALUE_BYTES_MAX) {
+            long bytes = key.size() + sizeOf(value);
+            if (reads.size() < CACHED_READS_MAX && cachedBytes + bytes <= CACHED_BYTES_MAX) {
+                cachedBytes += bytes;
                 reads.put(place, value);
             }
         }

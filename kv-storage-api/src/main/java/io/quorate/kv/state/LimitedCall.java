@@ -80,24 +80,27 @@ public final class LimitedCall {
     }
 
     /**
-     * Unwraps a limited call or a wake-up to the call of the real program. Returns any other
-     * command unchanged, and empty if the wrapper is malformed.
+     * Unwraps a limited call, a wake-up or a {@link MergedCall} to the call of the real program.
+     * Returns any other command unchanged, and empty if the wrapper is malformed.
      */
     public static Optional<KvCommand.Run> callIn(KvCommand.Run run) {
+        if (run.program().equals(MergedCall.ID)) {
+            return callIn(MergedCall.limitedCallIn(run));
+        }
         if (!run.program().equals(ID) && !run.program().equals(WAKE_UP)) {
             return Optional.of(run);
         }
         List<Bytes> arguments = run.arguments();
-        return arguments.stream()
-                .findFirst()
-                .flatMap(LimitedCall::program)
-                .map(
-                        program ->
-                                new KvCommand.Run(
-                                        program,
-                                        arguments.subList(1, arguments.size()),
-                                        run.limits(),
-                                        run.members()));
+        return arguments.isEmpty()
+                ? Optional.empty()
+                : program(arguments.get(0))
+                        .map(
+                                program ->
+                                        new KvCommand.Run(
+                                                program,
+                                                arguments.subList(1, arguments.size()),
+                                                run.limits(),
+                                                run.members()));
     }
 
     /** The most bytes that a well-formed limited call may change. */

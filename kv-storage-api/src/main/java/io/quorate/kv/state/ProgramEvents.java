@@ -1,7 +1,10 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.KvEntry;
+import io.quorate.kv.KvStore;
 import io.quorate.kv.program.ProgramListener;
+import io.quorate.kv.program.TableListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,10 +21,15 @@ final class ProgramEvents {
 
     private record Subscription(String program, ProgramListener listener) {}
 
-    private record Emitted(String program, long version, List<Bytes> events) {}
-
+    private final KvStore store;
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
-    private final List<Emitted> pending = new ArrayList<>();
+
+    /** The calls of listeners that wait for {@link #deliver}. */
+    private final List<Runnable> pending = new ArrayList<>();
+
+    ProgramEvents(KvStore store) {
+        this.store = store;
+    }
 
     /** Adds a listener, and returns the action that removes it. */
     Runnable listen(String program, ProgramListener listener) {
@@ -34,22 +42,59 @@ final class ProgramEvents {
         return subscriptions.stream().anyMatch(each -> each.program().equals(program));
     }
 
-    /** Queues the events that one run of a program has emitted, until {@link #deliver}. */
-    void add(String program, long version, List<Bytes> events, Changes changes) {
-        if (!events.isEmpty()) {
-            pending.add(new Emitted(program, version, List.copyOf(events)));
-            changes.reserve(events.stream().mapToLong(Bytes::size).sum());
+    /** Queues the rows of one run of a program for its {@link TableListener}s. */
+    void addRows(String program, Draft draft) {
+        for (Subscription each : subscriptions) {
+            if (each.program().equals(program)
+                    && each.listener() instanceof TableListener listener) {
+                listener.table()
+                        .ifPresent(
+                                table ->
+                                        addRows(
+                                                listener,
+                                                StoredTable.plainFamily(program, table),
+                                                draft));
+            }
         }
     }
 
-    void deliver() {
-        for (Emitted emitted : pending) {
-            for (Subscription each : subscriptions) {
-                if (each.program().equals(emitted.program())) {
-                    call(() -> each.listener().onEvents(emitted.version(), emitted.events()));
-                }
-            }
+    private void addRows(TableListener listener, String family, Draft draft) {
+        Overlay written = draft.families().get(family);
+        if (written != null && !written.values().isEmpty()) {
+            List<KvEntry> rows = new ArrayList<>(written.values().size());
+            written.values()
+                    .forEach(
+                            (key, row) ->
+                                    row.ifPresent(
+                                            value ->
+                                                    rows.add(
+                                                            new KvEntry(
+                                                                    StoredTable.keyOf(key),
+                                                                    value))));
+            pending.add(
+                    () -> listener.onRows(rows, key -> store.get(family, StoredTable.rowKey(key))));
         }
+    }
+
+    /** Queues the events that one run of a program has emitted. */
+    void add(String program, long version, List<Bytes> events, Changes changes) {
+        if (events.isEmpty()) {
+            return;
+        }
+        List<Bytes> emitted = List.copyOf(events);
+        emitted.forEach(event -> changes.reserve(event.size()));
+        pending.add(
+                () -> {
+                    for (Subscription each : subscriptions) {
+                        if (each.program().equals(program)) {
+                            call(() -> each.listener().onEvents(version, emitted));
+                        }
+                    }
+                });
+    }
+
+    void deliver() {
+        pending.forEach(ProgramEvents::call);
         pending.clear();
     }
 

@@ -5,6 +5,7 @@ import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvOutcome;
+import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.PlainTable;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * One run of a program, as a call or as a query. Its changes are only collected in {@code draft},
@@ -32,7 +32,6 @@ record ProgramRun(
         implements ProgramContext {
 
     private static final System.Logger LOG = System.getLogger(ProgramRun.class.getName());
-    private static final Pattern TABLE = Pattern.compile("[a-z0-9-]{1,24}");
 
     /**
      * Runs the program. Throws if the store has failed, or a query has encountered an overdue key
@@ -110,7 +109,7 @@ record ProgramRun(
     }
 
     private static String checkedName(String name) {
-        if (!TABLE.matcher(name).matches()) {
+        if (!ProgramId.isName(name, 24)) {
             throw new KvException(
                     new KvError.Invalid(
                             "table '"

@@ -91,6 +91,7 @@ final class ProgramRunner {
         }
         String name = context.program().name();
         expiredKeys.announce(context.version(), draft, context.timeMillis(), changes);
+        events.addRows(name, draft);
         events.add(name, context.version(), draft.events(), changes);
         wakeTimes.set(name, Math.min(wakeTimes.of(name), draft.wakeMillis()), changes);
         transactions.write(context.version(), draft, changes);

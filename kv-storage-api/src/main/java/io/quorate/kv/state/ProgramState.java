@@ -5,6 +5,7 @@ import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvOutcome;
+import io.quorate.kv.KvStore;
 import io.quorate.kv.KvView;
 import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.ProgramCall;
@@ -29,7 +30,7 @@ public final class ProgramState {
     private final Queries queries;
     private final Tables tables;
     private final WakeTimes wakeTimes = new WakeTimes();
-    private final ProgramEvents events = new ProgramEvents();
+    private final ProgramEvents events;
     private final RunFactory runs = new RunFactory();
     private final ProgramVersions versions;
     private final ExpiredKeys expiredKeys;
@@ -39,7 +40,13 @@ public final class ProgramState {
     private volatile Map<String, Long> storedWakeTimes = Map.of();
     private volatile Deadlines deadlines = new Deadlines(0, Keyspace.NEVER, Keyspace.NEVER);
 
-    ProgramState(Queries queries, Programs available, Tables tables, Transactions transactions) {
+    ProgramState(
+            KvStore store,
+            Queries queries,
+            Programs available,
+            Tables tables,
+            Transactions transactions) {
+        this.events = new ProgramEvents(store);
         this.queries = queries;
         this.tables = tables;
         this.versions = new ProgramVersions(available);
@@ -78,8 +85,8 @@ public final class ProgramState {
     }
 
     /**
-     * The programs that the group has called, by name. The pseudo-program {@link LimitedCall#ID},
-     * which wraps calls that have a work limit, is included once it has been used.
+     * The programs that the group has called, by name. The pseudo-programs {@link LimitedCall#ID}
+     * and {@link MergedCall#ID} are included once they have been used.
      */
     public Map<String, ProgramUse> used() {
         return versions.used();
@@ -130,6 +137,10 @@ public final class ProgramState {
 
     void requireAvailable(PositionedCommand command) {
         versions.requireAvailable(command);
+    }
+
+    void record(ProgramUse use, Changes changes) {
+        versions.record(use, changes);
     }
 
     KvOutcome run(long version, KvCommand.Run command, long groupMillis, Changes changes) {

@@ -1,6 +1,8 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.ChangePage;
+import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.HeldVersion;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvView;
@@ -92,6 +94,29 @@ final class Queries {
             }
         }
         return read(state -> state.present(family).get(key));
+    }
+
+    /**
+     * See {@link VersionedStore#appliedChanges}.
+     *
+     * @param oldest the oldest readable version
+     */
+    Optional<ChangePage> appliedChanges(ChangeQuery query, long oldest) {
+        Validity before = validity;
+        long position = store.appliedPosition();
+        Numbering numbering = history.numbering();
+        Window window = history.window();
+        Long incarnation = families.find(query.columnFamily());
+        long seen = query.fromVersion() - 1;
+        long newest = numbering.versionAt(position);
+        if (incarnation == null
+                || numbering.isSuspended()
+                || seen > newest
+                || seen < Math.max(Math.max(oldest, incarnation), window.droppedThrough())) {
+            return Optional.empty();
+        }
+        return ChangeReader.readAll(window, incarnation, query, newest)
+                .filter(page -> before.positions.test(position) && validity == before);
     }
 
     /** Pins an applied version for later queries; see {@link VersionedStore#hold}. */

@@ -9,6 +9,8 @@ import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvView;
 import io.quorate.kv.SessionCall;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** The sessions of clients: a {@link SessionTable} that is persisted in the store. */
@@ -20,14 +22,22 @@ final class Sessions {
      */
     private static final int IN_MEMORY_BYTES_MAX = 256;
 
-    private record Rows(Changes changes) implements SessionTable.Changes {
+    private final class Rows implements SessionTable.Changes {
+        private final Changes changes;
+
+        Rows(Changes changes) {
+            this.changes = changes;
+        }
+
         @Override
         public void putSession(Session session) {
-            changes.put(Layout.session(session.id()), session.encode());
+            unwritten.put(session.id(), session);
         }
 
         @Override
         public void deleteSession(long id) {
+            unwritten.remove(id);
+            recent.remove(id);
             changes.delete(Layout.session(id));
         }
 
@@ -36,6 +46,11 @@ final class Sessions {
             changes.delete(Layout.outcome(id, sequence));
         }
     }
+
+    /** The sessions that the present batch of commands has changed. */
+    private final Map<Long, Session> unwritten = new LinkedHashMap<>();
+
+    private final RecentReplies recent = new RecentReplies();
 
     /**
      * The sessions in memory. An empty outcome in this table is a placeholder for an outcome that
@@ -135,5 +150,29 @@ final class Sessions {
             addOutcome(call.session(), call.sequence(), encoded);
             changes.putReadable(Layout.outcome(call.session(), call.sequence()), encoded);
         }
+    }
+
+    /**
+     * Ends a part of a {@link MergedCall} that has run. A small reply is not stored: the call
+     * counts as acknowledged, so the session rejects a retry, whose reply is in {@link #recent}.
+     */
+    void finishMerged(SessionCall call, KvOutcome outcome, Changes changes) {
+        if (outcome instanceof KvOutcome.Replied replied
+                && replied.reply().size() <= RecentReplies.REPLY_BYTES_MAX) {
+            table.renew(call.session(), call.sequence(), new Rows(changes));
+            recent.put(call, replied);
+        } else {
+            finish(call, outcome, changes);
+        }
+    }
+
+    /** Ends a batch of commands: writes each session that it has changed, once. */
+    void finishBatch(Changes changes) {
+        unwritten.forEach((id, session) -> changes.put(Layout.session(id), session.encode()));
+        unwritten.clear();
+    }
+
+    RecentReplies recent() {
+        return recent;
     }
 }

@@ -34,6 +34,7 @@ final class StateWriter {
     private final VersionHistory history;
     private final Transactions transactions;
     private final ProgramState programs;
+    private final MergedRunner merged;
     private final Queries queries;
 
     private volatile KvStatistics statistics;
@@ -69,7 +70,8 @@ final class StateWriter {
         this.queries = new Queries(store, history, families);
         Tables tables = new Tables();
         this.transactions = new Transactions(history, tables, families);
-        this.programs = new ProgramState(queries, available, tables, transactions);
+        this.programs = new ProgramState(store, queries, available, tables, transactions);
+        this.merged = new MergedRunner(sessions, programs);
         store.read(this::load);
         publishStatistics();
     }
@@ -145,6 +147,7 @@ final class StateWriter {
             }
             outcomes.add(apply(command, changes));
         }
+        sessions.finishBatch(changes);
         history.finish(sessions.nowMillis(), !programs.used().isEmpty(), changes);
         store(changes);
         history.stored();
@@ -235,7 +238,9 @@ final class StateWriter {
             if (RestoredState.resumeMillis(run).isPresent()) {
                 return new KvOutcome.Done(version);
             }
-            return programs.run(version, run, sessions.nowMillis(), changes);
+            return run.program().equals(MergedCall.ID)
+                    ? merged.run(version, run, changes)
+                    : programs.run(version, run, sessions.nowMillis(), changes);
         }
 
         /**
@@ -320,6 +325,10 @@ final class StateWriter {
                         StoreSize.NONE,
                         committed,
                         aborted);
+    }
+
+    RecentReplies recentReplies() {
+        return sessions.recent();
     }
 
     Queries queries() {

@@ -52,6 +52,11 @@ record StoredTable(Draft draft, String family) {
         return ROWS.concat(key);
     }
 
+    /** The inverse of {@link #rowKey}. */
+    static Bytes keyOf(Bytes rowKey) {
+        return rowKey.slice(ROWS.size(), rowKey.size());
+    }
+
     /** Visits the stored rows of a table with their keys. */
     static void forEachRow(Draft draft, String family, Scan scan, Changes.Visitor visitor) {
         draft.forEach(
@@ -60,8 +65,7 @@ record StoredTable(Draft draft, String family) {
                         rowKey(scan.first()),
                         scan.end().map(StoredTable::rowKey),
                         scan.isBackward()),
-                (storedKey, row) ->
-                        visitor.entry(storedKey.slice(ROWS.size(), storedKey.size()), row));
+                (storedKey, row) -> visitor.entry(keyOf(storedKey), row));
     }
 
     /**

@@ -17,6 +17,7 @@ import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
+import io.quorate.kv.SessionCall;
 import io.quorate.kv.StateDigest;
 import io.quorate.kv.StoreSize;
 import io.quorate.kv.program.Programs;
@@ -100,6 +101,14 @@ public final class VersionedStore {
     /** The part of the state that concerns programs, and the deadlines at which keys expire. */
     public ProgramState programs() {
         return programs;
+    }
+
+    /**
+     * The reply to a part of a {@link MergedCall}, if this replica has applied it since its start,
+     * and its session has made no later call. Internal.
+     */
+    public Optional<KvOutcome.Replied> recentReply(SessionCall call) {
+        return writer.recentReplies().find(call);
     }
 
     /** The log position up to which commands are applied. */
@@ -271,7 +280,18 @@ public final class VersionedStore {
      */
     public ChangePage changes(ChangeQuery query) {
         requireVisible(query.columnFamily());
-        return queries.read(state -> new ChangeReader(state, query).read());
+        return queries.read(state -> ChangeReader.read(state, query));
+    }
+
+    /**
+     * As {@link #changes}, for a watch that keeps up: all changes up to the newest version, from
+     * what the applying thread has left in memory. Empty if that takes more than a page, or a read
+     * of the store, or if the query fails. Never blocks. Internal.
+     */
+    public Optional<ChangePage> appliedChanges(ChangeQuery query) {
+        return ColumnFamilies.isHidden(query.columnFamily())
+                ? Optional.empty()
+                : queries.appliedChanges(query, writer.statistics().oldestVersion());
     }
 
     /**

@@ -159,6 +159,9 @@ class DeferredWritesTest {
                             versions ->
                                     versions.changes(new ChangeQuery(family, Bytes.EMPTY, at + 1)));
             reads.forEach(read -> assertThat(result(read, one)).isEqualTo(result(read, other)));
+            ChangeQuery live = new ChangeQuery(family, Bytes.EMPTY, Math.max(1, at + 1));
+            one.appliedChanges(live)
+                    .ifPresent(page -> assertThat(page).isEqualTo(other.changes(live)));
         }
     }
 
@@ -224,6 +227,11 @@ class DeferredWritesTest {
             assertThat(versions.get(MAIN, Layout.number(1))).isEqualTo(old);
             assertThat(versions.range(ALL)).isEqualTo(all);
             assertThat(versions.changes(new ChangeQuery(MAIN, Bytes.EMPTY, 1)).changes())
+                    .hasSize(stored);
+            assertThat(
+                            versions.appliedChanges(new ChangeQuery(MAIN, Bytes.EMPTY, 1))
+                                    .orElseThrow()
+                                    .changes())
                     .hasSize(stored);
             beforeStoreCall = method -> {};
         }

@@ -1,7 +1,7 @@
 package io.quorate.kv.etcd.program;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.program.KvProgram;
+import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Work;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.List;
  * number of encoded {@link Request}s. It returns a {@link Reply}, and emits a {@link Summary} if it
  * has changed the store.
  */
-public final class EtcdProgram implements KvProgram {
+public final class EtcdProgram implements BatchProgram {
 
     public static final String NAME = "etcd";
 
@@ -65,6 +65,20 @@ public final class EtcdProgram implements KvProgram {
             context.work().allow(Work.CALL_STEPS_MAX);
         }
         return new Run(context, allowance).serve(requests, writes);
+    }
+
+    @Override
+    public int count(Bytes requests) {
+        return Request.decodeAll(requests).size();
+    }
+
+    @Override
+    public List<Bytes> split(Bytes reply, List<Integer> counts) {
+        Reply all = Reply.decode(reply);
+        return BatchProgram.shares(
+                all.results(),
+                counts,
+                results -> new Reply(all.summary(), results).encode(reply.size() / counts.size()));
     }
 
     @Override

@@ -45,7 +45,7 @@ final class History {
         this.head = head;
         this.allowance = allowance;
         this.keys = context.plainTable("keys");
-        this.events = context.plainTable("events");
+        this.events = context.plainTable(WrittenEvents.TABLE);
         this.past = context.plainTable("past");
     }
 

@@ -69,7 +69,10 @@ final class Operations {
     }
 
     private Choice choose(Request.Txn txn) {
-        boolean succeeded = txn.conditions().stream().allMatch(this::holds);
+        boolean succeeded = true;
+        for (Condition condition : txn.conditions()) {
+            succeeded = succeeded && holds(condition);
+        }
         List<Request.Operation> operations = succeeded ? txn.success() : txn.failure();
         List<Choice> nested = new ArrayList<>();
         for (Request.Operation operation : operations) {

@@ -141,8 +141,9 @@ final class Queries {
                         event.previous()
                                 .filter(row -> request.wantsPrevious())
                                 .map(row -> history.withValue(entry.key(), row));
-                changes.add(new Result.Change(entry, previous));
-                allowance.chargeReply(entry.bytes() + previous.map(Entry::bytes).orElse(0));
+                Result.Change change = new Result.Change(entry, previous);
+                changes.add(change);
+                allowance.chargeReply(change.bytes());
             }
             return true;
         }

@@ -108,7 +108,11 @@ public sealed interface Result {
             implements Result {}
 
     /** An event, with the key's previous entry if there was one and the request asked for it. */
-    record Change(Entry entry, Optional<Entry> previous) {}
+    record Change(Entry entry, Optional<Entry> previous) {
+        public int bytes() {
+            return entry.bytes() + (previous.isPresent() ? previous.get().bytes() : 0);
+        }
+    }
 
     /**
      * One page of events, which ends before {@code next}. A page ends within a revision only if

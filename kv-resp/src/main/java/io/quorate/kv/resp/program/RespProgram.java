@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.data.DataCommand;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * <p>It stops early after much work, a large reply or a refused unit, and the caller resends the
  * remaining units.
  */
-public final class RespProgram implements KvProgram {
+public final class RespProgram implements BatchProgram {
 
     public static final String NAME = "resp";
 
@@ -79,6 +80,25 @@ public final class RespProgram implements KvProgram {
     public Bytes run(ProgramContext context, List<Bytes> arguments) {
         Fields.require(arguments.size() == 1);
         return UnitResult.encode(version.run(context, commands, arguments.get(0)));
+    }
+
+    @Override
+    public int count(Bytes units) {
+        int count = 0;
+        for (Fields in = new Fields(units); in.hasMore(); count++) {
+            Unit.decode(in);
+        }
+        return count;
+    }
+
+    @Override
+    public List<Bytes> split(Bytes reply, List<Integer> counts) {
+        List<UnitResult> results = UnitResult.decode(reply);
+        int last = results.size() - 1;
+        // A call whose first unit did not fit beside the other calls has not run.
+        boolean isCrowdedOut = last > 0 && results.get(last).kind() == UnitResult.Kind.SEND_ALONE;
+        return BatchProgram.shares(
+                isCrowdedOut ? results.subList(0, last) : results, counts, UnitResult::encode);
     }
 
     @Override

@@ -22,6 +22,7 @@ public final class Doubles {
     private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
     private static final Pattern LEADING_SPACE = Pattern.compile("^\\s++(?=.)");
 
+    private static final int EXACT_DIGITS_MAX = 15;
     private static final int DIGITS = 17;
     private static final MathContext ROUNDING = new MathContext(DIGITS, RoundingMode.HALF_EVEN);
     private static final int PLAIN_EXPONENT_MIN = -4;
@@ -75,6 +76,9 @@ public final class Doubles {
     }
 
     private static OptionalDouble parse(String text, boolean mayBeOutOfRange) {
+        if (isWhole(text)) {
+            return OptionalDouble.of((double) Long.parseLong(text));
+        }
         Matcher number = DECIMAL.matcher(text);
         double value;
         if (number.matches()) {
@@ -91,5 +95,14 @@ public final class Doubles {
                 Double.isInfinite(value)
                         || (value == 0 && number.group(1).chars().anyMatch(c -> c > '0'));
         return isOutOfRange && !mayBeOutOfRange ? OptionalDouble.empty() : OptionalDouble.of(value);
+    }
+
+    /** Whether a text is only digits, and so few that a double holds its number exactly. */
+    private static boolean isWhole(String text) {
+        boolean isWhole = !text.isEmpty() && text.length() <= EXACT_DIGITS_MAX;
+        for (int i = 0; isWhole && i < text.length(); i++) {
+            isWhole = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+        }
+        return isWhole;
     }
 }

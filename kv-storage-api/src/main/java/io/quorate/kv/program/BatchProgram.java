@@ -1,0 +1,44 @@
+package io.quorate.kv.program;
+
+import io.quorate.api.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The program of a front end that batches the requests of its clients. Internal.
+ *
+ * <p>The last argument of a call is a sequence of requests, so a leader can merge calls whose other
+ * arguments are equal by concatenating it. The program runs the requests in order, and may stop
+ * early. Both methods are part of the program's version, and must be deterministic.
+ */
+public interface BatchProgram extends KvProgram {
+
+    /**
+     * The number of requests in the last argument of a call.
+     *
+     * @throws io.quorate.kv.KvException if they are malformed
+     */
+    int count(Bytes requests);
+
+    /**
+     * Splits the reply to merged calls into the replies to each.
+     *
+     * @param counts the number of requests of each call
+     * @return a reply for the first call, and for each further call of which a request has run
+     */
+    List<Bytes> split(Bytes reply, List<Integer> counts);
+
+    /** Implements {@link #split} for a reply that has one result for each request that has run. */
+    static <R> List<Bytes> shares(
+            List<R> results, List<Integer> counts, Function<List<R>, Bytes> encoder) {
+        List<Bytes> shares = new ArrayList<>(counts.size());
+        int begin = 0;
+        do {
+            int end = (int) Math.min(results.size(), (long) begin + counts.get(shares.size()));
+            shares.add(encoder.apply(results.subList(begin, end)));
+            begin = end;
+        } while (begin < results.size() && shares.size() < counts.size());
+        return shares;
+    }
+}
