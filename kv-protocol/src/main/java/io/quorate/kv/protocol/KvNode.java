@@ -25,6 +25,16 @@ public interface KvNode {
     KvService service();
 
     /**
+     * As {@link #service}, for the calls of a {@link io.quorate.kv.program.BatchProgram}. The
+     * leader merges their writes, and the state does not keep small replies. So in the rare case
+     * that neither the leader nor this node has applied a write since its start or its last
+     * snapshot from a peer, a retry ends with an unknown outcome. Internal.
+     */
+    default KvService batchService() {
+        return service();
+    }
+
+    /**
      * Checks that a caller has a role. Returns empty if so, and otherwise a failure with the code
      * {@code UNAUTHENTICATED} or {@code PERMISSION_DENIED}.
      *
@@ -36,6 +46,11 @@ public interface KvNode {
 
     /** The node's status. The members' client addresses are those of this front end's protocol. */
     StatusReply status();
+
+    /** The epoch of the {@link #status}, which takes much longer to make. */
+    default long epoch() {
+        return status().getEpoch();
+    }
 
     /**
      * The counter of this front end's calls, for the status and the metrics. The front end

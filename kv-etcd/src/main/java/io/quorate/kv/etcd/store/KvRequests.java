@@ -15,6 +15,7 @@ import io.quorate.kv.etcd.v3.RangeRequest;
 import io.quorate.kv.etcd.v3.RequestOp;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -32,6 +33,7 @@ final class KvRequests {
 
         boolean deletesKeyOf(Writes other) {
             return !other.puts.isEmpty()
+                    && !deletions.isEmpty()
                     && deletions.stream()
                             .anyMatch(
                                     span -> {
@@ -137,14 +139,22 @@ final class KvRequests {
         if (size > operationsMax) {
             throw Errors.invalid("too many operations in txn request");
         }
+        List<Condition> conditions = new ArrayList<>(request.getCompareCount());
+        for (Compare compare : request.getCompareList()) {
+            conditions.add(condition(compare));
+        }
         return new Request.Txn(
-                request.getCompareList().stream().map(KvRequests::condition).toList(),
-                request.getSuccessList().stream()
-                        .map(op -> operation(op, operationsMax - size))
-                        .toList(),
-                request.getFailureList().stream()
-                        .map(op -> operation(op, operationsMax - size))
-                        .toList());
+                conditions,
+                branch(request.getSuccessList(), operationsMax - size),
+                branch(request.getFailureList(), operationsMax - size));
+    }
+
+    private static List<Request.Operation> branch(List<RequestOp> ops, int operationsMax) {
+        List<Request.Operation> operations = new ArrayList<>(ops.size());
+        for (RequestOp op : ops) {
+            operations.add(operation(op, operationsMax));
+        }
+        return operations;
     }
 
     private static Request.Operation operation(RequestOp op, int operationsMax) {
@@ -208,7 +218,7 @@ final class KvRequests {
         Writes all = new Writes();
         for (Request.Operation operation : branch) {
             Writes own = writesOf(operation);
-            if (own.puts().stream().anyMatch(all.puts()::contains)
+            if (!Collections.disjoint(all.puts(), own.puts())
                     || own.deletesKeyOf(all)
                     || all.deletesKeyOf(own)) {
                 throw Errors.invalid("duplicate key given in txn request");
@@ -219,11 +229,16 @@ final class KvRequests {
     }
 
     static boolean isReadOnly(TxnRequest request) {
-        return operationsOf(request)
-                .allMatch(
-                        op ->
-                                op.hasRequestRange()
-                                        || (op.hasRequestTxn() && isReadOnly(op.getRequestTxn())));
+        return isReadOnly(request.getSuccessList()) && isReadOnly(request.getFailureList());
+    }
+
+    private static boolean isReadOnly(List<RequestOp> branch) {
+        for (RequestOp op : branch) {
+            if (!op.hasRequestRange() && !(op.hasRequestTxn() && isReadOnly(op.getRequestTxn()))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

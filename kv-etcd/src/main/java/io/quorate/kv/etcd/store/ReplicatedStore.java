@@ -83,7 +83,7 @@ final class ReplicatedStore implements EtcdStore {
             return;
         }
         scheduleTick();
-        revisions.observe(node.status());
+        revisions.observeEpoch(node.epoch());
         long due =
                 retention.due(loops.scans().nanoTime(), revisions.known(), revisions.compacted());
         if (due > 0 && compaction.isDone() && hasLeader()) {

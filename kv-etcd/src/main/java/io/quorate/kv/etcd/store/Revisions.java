@@ -58,8 +58,14 @@ final class Revisions {
                 ResponseHeader.newBuilder()
                         .setClusterId(name.getValue() + 1)
                         .setMemberId(Integer.toUnsignedLong(status.getNode()))
-                        .setRaftTerm(
-                                Math.max(Math.max(1, identity.getRaftTerm()), status.getEpoch()))
+                        .build();
+        observeEpoch(status.getEpoch());
+    }
+
+    void observeEpoch(long epoch) {
+        identity =
+                identity.toBuilder()
+                        .setRaftTerm(Math.max(Math.max(1, identity.getRaftTerm()), epoch))
                         .build();
     }
 

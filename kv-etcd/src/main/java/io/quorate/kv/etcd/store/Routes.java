@@ -52,9 +52,9 @@ final class Routes {
         this.revisions = revisions;
         this.buffers = buffers;
         this.callLoop = loops.calls();
-        this.calls = new ProgramCalls(node.service(), loops.calls());
-        ProgramCalls renewing = new ProgramCalls(node.service(), loops.calls());
-        ProgramCalls scanning = new ProgramCalls(node.service(), loops.scans());
+        this.calls = new ProgramCalls(node.batchService(), loops.calls());
+        ProgramCalls renewing = new ProgramCalls(node.batchService(), loops.calls());
+        ProgramCalls scanning = new ProgramCalls(node.batchService(), loops.scans());
         this.writes = writing(loops.calls(), calls);
         this.renewals = writing(loops.calls(), renewing);
         this.gets = reading(loops.calls(), calls::query);

@@ -13,13 +13,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Reads events from this node's state, and delivers them to the watchers. Used only on the watch
- * loop.
+ * Delivers this node's events to the watchers. Used only on the watch loop.
  *
- * <p>Watchers that are up to date are called live, and share one read of each new revision. A
- * watcher that starts at an old revision, or whose stream was full, first catches up together with
- * other watchers at nearby revisions, and then becomes live. Live rounds and catch-up rounds
- * alternate, one at a time, and watchers become live only between rounds.
+ * <p>Watchers that are up to date are called live. They get each new revision from the {@link
+ * AppliedEvents}, or else share one read of it from the store. A watcher that starts at an old
+ * revision, or whose stream was full, first catches up together with other watchers at nearby
+ * revisions, and then becomes live. Live rounds and catch-up rounds alternate, one at a time, and
+ * watchers become live only between rounds.
  *
  * <p>Invariant: each live watcher has received all its events up to the revision {@code fed}.
  */
@@ -39,6 +39,7 @@ final class WatchFeed {
     private final WatchMemory memory;
     private final Consumer<EtcdException> onFailure;
 
+    private final AppliedEvents applied = new AppliedEvents();
     private final WatcherIndex live = new WatcherIndex();
 
     /**
@@ -49,6 +50,7 @@ final class WatchFeed {
     private final Set<ServedStream> awaitingProgress = new LinkedHashSet<>();
     private final Set<ServedStream> blocked = new LinkedHashSet<>();
 
+    private volatile boolean isProgressAwaited;
     private long fed;
 
     /**
@@ -77,6 +79,16 @@ final class WatchFeed {
 
     long fed() {
         return fed;
+    }
+
+    /** Any thread may call this. */
+    AppliedEvents applied() {
+        return applied;
+    }
+
+    /** Whether a revision matters even if no watcher gets an event. Any thread may call this. */
+    boolean isProgressAwaited() {
+        return isProgressAwaited;
     }
 
     int size() {
@@ -117,6 +129,7 @@ final class WatchFeed {
 
     void awaitProgress(ServedStream stream) {
         awaitingProgress.add(stream);
+        isProgressAwaited = true;
     }
 
     /** Resumes the watchers that were parked because the node was short of memory. */
@@ -132,21 +145,39 @@ final class WatchFeed {
         if (isBusy) {
             return;
         }
+        long newest = revisions.applied();
         if (live.size() == 0) {
-            fed = Math.max(fed, revisions.applied());
+            fed = Math.max(fed, newest);
+        } else {
+            // Stops where a watcher has caught up to, or it could never join a busy feed.
+            Long joining = waiting.higherKey(fed);
+            long through = joining == null ? newest : Math.min(newest, joining - 1);
+            applied.take(fed + 1, through).ifPresent(this::deliverLive);
         }
         Map<Long, Set<Watcher>> current = waiting.tailMap(fed, false);
+        boolean hasJoined = !current.isEmpty();
         current.values().forEach(watchers -> watchers.forEach(this::join));
         current.clear();
+        applied.setInterest(live.interest());
         awaitingProgress.removeIf(stream -> stream.reportProgress(fed));
-
-        boolean hasNews = live.size() > 0 && revisions.applied() > fed;
+        isProgressAwaited = !awaitingProgress.isEmpty();
+        // A revision that concerns only a watcher that has just joined has woken nobody.
+        boolean hasNews = live.size() > 0 && (hasJoined ? revisions.applied() : newest) > fed;
         wasLiveTurn = hasNews && (waiting.isEmpty() || !wasLiveTurn);
         if (wasLiveTurn) {
             read(new Round(live, fed + 1, memory.revisionBytesMax()), this::finishLive);
         } else if (!waiting.isEmpty()) {
             catchUp();
         }
+    }
+
+    private void deliverLive(Result.Events events) {
+        if (!events.changes().isEmpty()) {
+            Round round = new Round(live, fed + 1, memory.revisionBytesMax());
+            round.add(events);
+            deliver(round);
+        }
+        fed = events.next().lastRevision();
     }
 
     private void join(Watcher watcher) {

@@ -54,11 +54,15 @@ final class WatcherIndex {
         }
     }
 
+    /** More spans are summed up by their hull, since testing a key against each would be slow. */
+    private static final int LISTED_SPANS_MAX = 128;
+
     private final Map<KeySpan, Group> groups = new LinkedHashMap<>();
     private @Nullable Group root;
     private int groupsCreated;
     private int size;
     private int wantingPrevious;
+    private AppliedEvents.@Nullable Interest interest;
 
     int size() {
         return size;
@@ -76,6 +80,18 @@ final class WatcherIndex {
             lowest = lowest.left;
         }
         return new KeySpan(lowest.first, end);
+    }
+
+    AppliedEvents.Interest interest() {
+        if (interest == null) {
+            interest =
+                    new AppliedEvents.Interest(
+                            groups.size() > LISTED_SPANS_MAX
+                                    ? List.of(hull())
+                                    : List.copyOf(groups.keySet()),
+                            wantsPrevious());
+        }
+        return interest;
     }
 
     List<Watcher> all() {
@@ -111,6 +127,7 @@ final class WatcherIndex {
     }
 
     private void count(Watcher watcher, int difference) {
+        interest = null;
         size += difference;
         wantingPrevious += watcher.form.wantsPrevious() ? difference : 0;
     }

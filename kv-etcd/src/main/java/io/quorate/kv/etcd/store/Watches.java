@@ -1,23 +1,27 @@
 package io.quorate.kv.etcd.store;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.KvEntry;
 import io.quorate.kv.etcd.program.Summary;
+import io.quorate.kv.etcd.program.WrittenEvents;
 import io.quorate.kv.etcd.v3.WatchRequest;
-import io.quorate.kv.program.ProgramListener;
+import io.quorate.kv.program.TableListener;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.batch.CallLoop;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** etcd's Watch service. Any thread may call it; the work runs on the watch loop. */
-final class Watches implements ProgramListener {
+final class Watches implements TableListener {
 
     private static final long TICK_MILLIS = 100;
 
@@ -49,6 +53,9 @@ final class Watches implements ProgramListener {
      */
     private boolean isStarted;
 
+    /** The rows of the run whose summary comes next. Only the applying thread uses it. */
+    private @Nullable WrittenEvents written;
+
     private boolean isRefreshing;
     private long ticks;
     private long notifiedNanos;
@@ -76,10 +83,35 @@ final class Watches implements ProgramListener {
     }
 
     @Override
+    public Optional<String> table() {
+        return feed.applied().isWanted() ? Optional.of(WrittenEvents.TABLE) : Optional.empty();
+    }
+
+    @Override
+    public void onRows(List<KvEntry> rows, Function<Bytes, Optional<Bytes>> stored) {
+        written = new WrittenEvents(rows, stored);
+    }
+
+    @Override
     public void onEvents(long version, List<Bytes> events) {
-        revisions.observeApplied(Summary.decode(events.get(events.size() - 1)));
-        if (memory.streams() > 0) {
-            schedule();
+        Summary summary = Summary.decode(events.get(events.size() - 1));
+        WrittenEvents run = written;
+        written = null;
+        AppliedEvents.Interest interest = feed.applied().interest();
+        boolean isUnwatched = false;
+        try {
+            isUnwatched = run != null && feed.applied().add(run, summary);
+        } finally {
+            // The feed publishes what it needs, and then reads the revision. This does the reverse,
+            // so at least one of the two notices the other.
+            revisions.observeApplied(summary);
+            boolean maySleep =
+                    isUnwatched
+                            && !feed.isProgressAwaited()
+                            && interest.equals(feed.applied().interest());
+            if (!maySleep && memory.streams() > 0) {
+                schedule();
+            }
         }
     }
 

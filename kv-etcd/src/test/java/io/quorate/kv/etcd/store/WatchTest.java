@@ -69,6 +69,37 @@ class WatchTest {
     }
 
     @Test
+    void liveWatchersGetEventsAndPreviousValuesWithoutAQuery() {
+        node.put("a", "old");
+        RecordedStream client = new RecordedStream(node).watch(ofKey("a").setPrevKv(true));
+        node.querySteps = 0;
+
+        node.put("b", "unwatched");
+        node.put("a", "new");
+        node.await(node.store.deleteRange(VirtualNode.deletionOf("a").build()));
+
+        assertThat(client.events())
+                .map(
+                        event ->
+                                event.getPrevKv().getValue().toStringUtf8()
+                                        + ">"
+                                        + event.getKv().getValue().toStringUtf8())
+                .containsExactly("old>new", "new>");
+        assertThat(node.querySteps).isZero();
+    }
+
+    @Test
+    void progressCoversRevisionsThatNoWatcherWasWokenFor() {
+        RecordedStream client = new RecordedStream(node).watch(ofKey("a"));
+        long revision = node.put("b", "unwatched");
+
+        client.request(PROGRESS);
+
+        assertThat(client.last().getHeader().getRevision()).isEqualTo(revision);
+        assertThat(client.last().getWatchId()).isEqualTo(-1);
+    }
+
+    @Test
     void cancelledWatchGetsNoMoreEvents() {
         RecordedStream client = new RecordedStream(node).watch(ofKey("a"));
         client.request(

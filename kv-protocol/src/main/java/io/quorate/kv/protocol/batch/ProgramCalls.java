@@ -62,7 +62,7 @@ public final class ProgramCalls {
 
     /** Whether a failure is caused by an outage, so that other calls would fail in the same way. */
     public static boolean isOutage(ErrorDetail why) {
-        return HedgedCall.isTransient(why);
+        return HedgedCall.isTransient(why) && !why.getRecorded();
     }
 
     /** Runs a short linearizable query. */

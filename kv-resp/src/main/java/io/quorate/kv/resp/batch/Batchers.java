@@ -23,24 +23,26 @@ public final class Batchers {
     private final Batcher searches;
 
     public Batchers(KvNode node, EventExecutor executor) {
-        this(node, executor, ProgramCalls::new);
+        this(node, node.batchService(), executor, ProgramCalls::new);
     }
 
     /**
      * Creates batchers that keep retrying a write whose outcome is unknown, so that its reply is
-     * not lost in an outage. See {@link ProgramCalls#settling}.
+     * not lost in an outage. See {@link ProgramCalls#settling}. Their writes are not merged, so
+     * that the state keeps each reply.
      */
     public static Batchers settling(KvNode node, EventExecutor executor) {
-        return new Batchers(node, executor, ProgramCalls::settling);
+        return new Batchers(node, node.service(), executor, ProgramCalls::settling);
     }
 
     private Batchers(
             KvNode node,
+            KvService service,
             EventExecutor executor,
             BiFunction<KvService, CallLoop, ProgramCalls> kind) {
         this.loop = CallLoop.of(executor, () -> executor.ticker().nanoTime());
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
-        this.failedCalls = new FailedCalls(node.service());
+        this.failedCalls = new FailedCalls(service);
         ProgramCalls calls = kind.apply(failedCalls, loop);
         this.writes = new Batcher(loop, Access.WRITE, bytesMax, calls::write);
         this.reads = new Batcher(loop, Access.READ, bytesMax, batch -> calls.query(batch.call()));
