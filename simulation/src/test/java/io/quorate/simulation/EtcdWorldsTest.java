@@ -93,6 +93,9 @@ class EtcdWorldsTest {
                     in("store/WatchFeed", "a watcher joins the feed a revision early")
                             .was("waiting.tailMap(fed, false)")
                             .is("waiting.tailMap(fed, true)"),
+                    in("store/AppliedEvents", "live watchers miss a run that was left out")
+                            .was("begin.getAsLong() != last + 1 ||")
+                            .is("last == 0 ||"),
                     in("store/SpanEvents", "a watcher that has caught up gets events twice")
                             .was("chunks(watcher.form, watcher.next, revisions)")
                             .is("chunks(watcher.form, 0, revisions)"));
@@ -110,6 +113,7 @@ class EtcdWorldsTest {
                 .contains(
                         "a compacted watch",
                         "a deletion in steps",
+                        "a merged entry",
                         "a slow watch",
                         "an expiry",
                         "an outage with leases",

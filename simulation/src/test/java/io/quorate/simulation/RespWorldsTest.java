@@ -116,8 +116,11 @@ class RespWorldsTest {
                             .was("reached.add(subscriber);")
                             .is(""),
                     in(STATE + "ProgramEvents", "a batch's events come in reverse order")
-                            .was("pending.add(new Emitted(")
-                            .is("pending.add(0, new Emitted("),
+                            .was("pending.add(() -> { for (")
+                            .is("pending.add(0, () -> { for ("),
+                    in(STATE + "Sessions", "the retry of a merged write runs again")
+                            .was("table.renew(call.session(), call.sequence(), new Rows(changes));")
+                            .is(""),
                     in(STATE + "Sessions", "a retry runs again")
                             .was("if (outcome != null) {")
                             .is("if (false) {"));
@@ -144,6 +147,7 @@ class RespWorldsTest {
                 .allMatch(metric -> stats.get(metric) > 0);
         assertThat(reports.stream().flatMap(report -> report.seen().stream()))
                 .contains(
+                        "a merged entry",
                         "a message",
                         "a pop with an element",
                         "a pop without an element",

@@ -49,19 +49,35 @@ class ServerWorldsTest {
     @Test
     void plantedMistakeInForwardingIsFound(@TempDir Path directory) throws Exception {
         PlantedMistake mistake =
-                in("frontend/ForwardingService", "a write without an answer counts as refused")
+                in(
+                                "server/src/main/java/io/quorate/server/forward/ForwardingService",
+                                "a write without an answer counts as refused")
                         .was("if (mayHaveWritten) {")
                         .is("if (false) {");
 
-        assertThat(
-                        MistakenClasses.with(
-                                        mistake,
-                                        Path.of("../server/src/main/java/io/quorate/server"),
-                                        directory,
-                                        List.of(
-                                                "io.quorate.server.frontend.",
-                                                "io.quorate.simulation."))
-                                .firstFailure(ServerWorlds.class, WORLDS))
-                .hasValueSatisfying(rule -> assertThat(rule).contains("was refused, but has run"));
+        assertThat(ruleBrokenBy(mistake, directory)).contains("was refused, but has run");
+    }
+
+    @Test
+    void forwardedCallThatRunsForEachCopyIsFound(@TempDir Path directory) throws Exception {
+        PlantedMistake mistake =
+                in(
+                                "consensus-runtime/src/main/java/io/quorate/runtime/forward/ForwardedCalls",
+                                "a served call is not remembered")
+                        .was("known.put(number, true);")
+                        .is("");
+
+        assertThat(ruleBrokenBy(mistake, directory)).contains("has run");
+    }
+
+    private static String ruleBrokenBy(PlantedMistake mistake, Path directory) throws Exception {
+        List<String> reloaded =
+                List.of(
+                        "io.quorate.runtime.forward.",
+                        "io.quorate.server.",
+                        "io.quorate.simulation.");
+        return MistakenClasses.with(mistake, Path.of(".."), directory, reloaded)
+                .firstFailure(ServerWorlds.class, WORLDS)
+                .orElse("none");
     }
 }

@@ -21,6 +21,7 @@ final class FileVolume implements Volume {
     private static final String NAME = "reserve";
     private static final String DEVICE = "unix:dev";
     private static final int CHUNK_BYTES = 1 << 20;
+    private static final int SECTOR_BYTES = 512;
 
     private final Path folder;
     private final List<Path> dataFolders;
@@ -109,11 +110,16 @@ final class FileVolume implements Volume {
     @Override
     public void reserve(long moreBytes) throws IOException {
         byte[] chunk = new byte[CHUNK_BYTES];
+        ByteBuffer numbers = ByteBuffer.wrap(chunk);
         SplittableRandom random = new SplittableRandom(reservedBytes());
+        random.nextBytes(chunk);
         try (FileChannel out =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             for (long left = moreBytes; left > 0; left -= chunk.length) {
-                random.nextBytes(chunk);
+                // One new number makes each sector unique, for a fraction of the work.
+                for (int at = 0; at < chunk.length; at += SECTOR_BYTES) {
+                    numbers.putLong(at, random.nextLong());
+                }
                 out.write(ByteBuffer.wrap(chunk, 0, (int) Math.min(left, chunk.length)));
                 out.force(false);
             }

@@ -2,6 +2,7 @@ package io.quorate.server.frontend;
 
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.server.forward.ForwardingService;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.kv.ReplicatedDatabase;
@@ -25,13 +26,17 @@ final class CallPaths {
      *
      * @param local never forwards
      * @param forwarding forwards to the leader
+     * @param merging forwards to the leader, which merges batches
      * @param forwardingFor forwards to the leader, until a caller gives up or times out
+     * @param batches serves the batches of front ends, and never forwards
      * @param dryRuns answers dry runs, which the metrics leave out
      */
     record CallPath(
             KvService local,
             KvService forwarding,
+            KvService merging,
             BiFunction<KvCaller, BooleanSupplier, KvService> forwardingFor,
+            KvService batches,
             KvService dryRuns) {}
 
     private final KvGroup group;
@@ -57,13 +62,12 @@ final class CallPaths {
      * Builds the chain of services that the calls of one client protocol pass through.
      *
      * @param callers the members' addresses for that protocol
-     * @param main their addresses for the main protocol, over which calls are forwarded
+     * @param main their addresses for the main protocol, over which calls reach a leader of 0.3.0
      */
     CallPath create(MemberAddresses callers, MemberAddresses main) {
         MethodTable handlers = nodeCalls.newTable(callers);
         ForwardingService forwarding =
-                ForwardingService.of(
-                        group,
+                group.forwardingFor(
                         handlers,
                         leader -> route.isMisleading(main.of(leader)) ? "" : main.of(leader),
                         callers::of);
@@ -71,8 +75,10 @@ final class CallPaths {
         return new CallPath(
                 meters.metered(handlers, () -> false),
                 meters.metered(forwarding, database::isFollower),
+                meters.metered(forwarding.merging(), database::isFollower),
                 (caller, hasGivenUp) ->
                         meters.metered(forwarding.to(caller, hasGivenUp), database::isFollower),
+                meters.metered(forwarding.localBatches(), () -> false),
                 dryRuns.service());
     }
 }

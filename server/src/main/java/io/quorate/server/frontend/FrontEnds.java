@@ -15,12 +15,15 @@ import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.FrontEndAddresses;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.credentials.NodeCredentials;
+import io.quorate.server.forward.PeerForwarding;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.OpenPorts;
 import jakarta.inject.Singleton;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +35,9 @@ public final class FrontEnds implements NodeService {
 
     /** How many bytes a request may have in addition to the largest allowed command. */
     private static final int OVERHEAD_BYTES_MAX = 64 << 10;
+
+    /** How long a stop waits for the calls that peers have forwarded. */
+    private static final long DRAIN_SECONDS = 2;
 
     private final NodeConfig config;
     private final ConsensusEngine engine;
@@ -78,11 +84,10 @@ public final class FrontEnds implements NodeService {
     @Override
     public void start() {
         MemberAddresses main = new MemberAddresses(engine, peers::clientAddress);
-        open(
-                ClientProtocols.MAIN,
-                config.clientAddress(),
-                paths.create(main, main),
-                administration);
+        CallPaths.CallPath path = paths.create(main, main);
+        group.peerForwarding()
+                .serve(new PeerForwarding.Services(path.local(), path.batches(), path.dryRuns()));
+        open(ClientProtocols.MAIN, config.clientAddress(), path, administration);
         peers.setOwnClientAddress(ports.advertised(ports.clientAddress()));
         config.frontEnds()
                 .forEach(
@@ -116,7 +121,14 @@ public final class FrontEnds implements NodeService {
             String protocol, String address, CallPaths.CallPath path, Optional<KvService> admin) {
         KvNode node =
                 new ServedNode(
-                        protocol, path.forwarding(), gate, health, config, group, new LongAdder());
+                        protocol,
+                        path.forwarding(),
+                        path.merging(),
+                        gate,
+                        health,
+                        config,
+                        group,
+                        new LongAdder());
         KvAdmission admission = new Admission(gate, path, admin, config.forwards(), node.calls());
         KvFrontEnd frontEnd =
                 KvFrontEndProvider.all()
@@ -152,6 +164,8 @@ public final class FrontEnds implements NodeService {
     @Override
     public void stop() {
         health.stop();
+        CompletableFuture<Void> answered = group.peerForwarding().drain();
         ports.frontEnds().forEach(KvFrontEnd::close);
+        answered.completeOnTimeout(null, DRAIN_SECONDS, TimeUnit.SECONDS).join();
     }
 }

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.LongAdder;
 record ServedNode(
         String protocol,
         KvService service,
+        KvService batchService,
         Gate gate,
         HealthReports health,
         NodeConfig config,
@@ -47,6 +48,11 @@ record ServedNode(
         return service.call(KvMethod.STATUS, StatusRequest.getDefaultInstance())
                 .toCompletableFuture()
                 .join();
+    }
+
+    @Override
+    public long epoch() {
+        return group.engine().status().epoch();
     }
 
     @Override

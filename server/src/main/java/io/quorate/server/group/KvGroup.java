@@ -3,6 +3,7 @@ package io.quorate.server.group;
 import com.google.common.collect.Lists;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.Member;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.program.ProgramListener;
@@ -15,6 +16,10 @@ import io.quorate.server.clock.TimeCorrection;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.disk.DiskFullGuard;
+import io.quorate.server.forward.ClientPortForwarding;
+import io.quorate.server.forward.ForwardingService;
+import io.quorate.server.forward.PeerForwarding;
+import io.quorate.server.kv.BatchWrites;
 import io.quorate.server.kv.DatabaseService;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.FaultyDatabase;
@@ -37,9 +42,12 @@ import io.quorate.server.program.WakeUps;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +66,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     private static final Failures LOCAL_FAILURES = new Failures(member -> "");
 
     private final SharedParts node;
+    private final ConsensusEngine engine;
     private final VersionedStore store;
     private final Clocks clocks;
     private final ReplicatedDatabase database;
@@ -70,18 +79,22 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     private final KvDatabase clientDatabase;
     private final Watches watches;
     private final DatabaseService calls;
+    private final BatchWrites batches;
+    private final PeerForwarding forwarding;
     private final List<NodeService> services;
 
     /**
      * Builds the parts, without starting them. Owns neither engine nor store.
      *
+     * @param number the group's number on the transport
      * @param engine applies the group's commands to {@code store}
      */
-    public KvGroup(SharedParts node, ConsensusEngine engine, VersionedStore store) {
+    public KvGroup(SharedParts node, int number, ConsensusEngine engine, VersionedStore store) {
         NodeConfig config = node.config();
         PeerDirectory peers = node.peers();
         Scheduler scheduler = node.scheduler();
         this.node = node;
+        this.engine = engine;
         this.store = store;
         this.clocks = new Clocks(config.self(), engine, store, peers, scheduler);
         this.database = database(node, engine, store, clocks);
@@ -109,8 +122,18 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
                         node.readers().forWakingWatches(),
                         scheduler);
         this.calls = new DatabaseService(clientDatabase, watches, programs::of, gate);
+        this.batches =
+                new BatchWrites(
+                        database,
+                        clientDatabase,
+                        store.programs().available(),
+                        config.kvLimits(),
+                        new BatchWrites.Proposing(programs::of, members::mayMergeCalls, gate),
+                        scheduler);
+        this.forwarding = new PeerForwarding(config, number, node.transport(), peers, scheduler);
         this.services =
                 List.of(
+                        forwarding,
                         clocks,
                         correction,
                         gate,
@@ -164,6 +187,38 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
         calls.addTo(table);
     }
 
+    /**
+     * Registers the handlers in a table, and returns the service that forwards what they refuse.
+     *
+     * @param clientAddress returns the address at which a member serves this group over gRPC; empty
+     *     if it is unknown
+     * @param callersAddress returns that address for the protocol of the service's callers
+     */
+    public ForwardingService forwardingFor(
+            MethodTable table,
+            IntFunction<String> clientAddress,
+            IntFunction<String> callersAddress) {
+        addTo(table);
+        NodeConfig config = node.config();
+        // Injected faults hit a follower's writes too, so these must pass its handlers.
+        Supplier<Optional<Member>> redirectsTo =
+                config.faultInjection() ? Optional::empty : database::redirectsTo;
+        return new ForwardingService(
+                new ForwardingService.GroupParts(
+                        redirectsTo,
+                        batches,
+                        forwarding,
+                        config.engineLimits().proposalTimeout().toNanos(),
+                        node.scheduler()),
+                table,
+                new ClientPortForwarding(node.connections(), clientAddress),
+                callersAddress);
+    }
+
+    public PeerForwarding peerForwarding() {
+        return forwarding;
+    }
+
     @Override
     public void addTo(StatusReply.Builder status) {
         clocks.addTo(status);
@@ -190,6 +245,10 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
 
     public SharedParts node() {
         return node;
+    }
+
+    public ConsensusEngine engine() {
+        return engine;
     }
 
     public Clocks clocks() {

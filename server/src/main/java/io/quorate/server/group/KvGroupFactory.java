@@ -9,6 +9,7 @@ import io.quorate.kv.KvDatabase;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.disk.DiskFullGuard;
+import io.quorate.server.forward.PeerForwarding;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.kv.Watches;
 import io.quorate.server.program.MemberPrograms;
@@ -28,8 +29,8 @@ final class KvGroupFactory {
     /** Its part of the status comes last, since a missing program overrides the engine's health. */
     @Singleton
     @Order(Ordered.LOWEST_PRECEDENCE)
-    KvGroup group(SharedParts node, ConsensusEngine engine, VersionedStore store) {
-        return new KvGroup(node, engine, store);
+    KvGroup group(SharedParts node, GroupHome home, ConsensusEngine engine, VersionedStore store) {
+        return new KvGroup(node, home.number(), engine, store);
     }
 
     @Singleton
@@ -53,6 +54,12 @@ final class KvGroupFactory {
     @Bean(typed = Clocks.class)
     Clocks clocks(KvGroup group) {
         return group.clocks();
+    }
+
+    @Singleton
+    @Bean(typed = PeerForwarding.class)
+    PeerForwarding peerForwarding(KvGroup group) {
+        return group.peerForwarding();
     }
 
     @Singleton

@@ -9,6 +9,7 @@ import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
+import io.quorate.kv.KvOutcome;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
@@ -120,12 +121,14 @@ public final class DatabaseService {
             ProgramCall call, Optional<SessionCall> session) {
         return programs.apply(call)
                 .thenCompose(run -> gate.pass(() -> database.run(run, session)))
-                .thenApply(
-                        done ->
-                                WriteReply.newBuilder()
-                                        .setVersion(done.version())
-                                        .setReply(proto(done.reply()))
-                                        .build());
+                .thenApply(DatabaseService::reply);
+    }
+
+    static WriteReply reply(KvOutcome.Replied done) {
+        return WriteReply.newBuilder()
+                .setVersion(done.version())
+                .setReply(proto(done.reply()))
+                .build();
     }
 
     private CompletionStage<QueryReply> programQuery(QueryRequest request) {

@@ -102,6 +102,16 @@ public final class ReplicatedDatabase implements KvDatabase {
         return leadership.otherLeader().isPresent();
     }
 
+    /** The node to which this one would redirect a write; empty if it would not. */
+    public Optional<Member> redirectsTo() {
+        return refusal == null ? leadership.otherLeader() : Optional.empty();
+    }
+
+    /** See {@link VersionedStore#recentReply}. */
+    Optional<KvOutcome.Replied> recentReply(SessionCall call) {
+        return refusal == null ? store.recentReply(call) : Optional.empty();
+    }
+
     private void requireServing() {
         ConsensusError error = refusal;
         if (error != null) {
@@ -239,6 +249,11 @@ public final class ReplicatedDatabase implements KvDatabase {
         return engine.read(mode)
                 .thenApplyAsync(
                         readIndex -> answer(readIndex, () -> store.changes(query)), watchers);
+    }
+
+    @Override
+    public Optional<ChangePage> appliedChanges(ChangeQuery query) {
+        return refusal == null ? store.appliedChanges(query) : Optional.empty();
     }
 
     @Override

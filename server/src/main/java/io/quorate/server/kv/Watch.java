@@ -9,6 +9,7 @@ import io.quorate.kv.KvChange;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.protocol.KvStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -108,6 +109,33 @@ final class Watch implements KvStream {
     }
 
     /**
+     * Sends the changes that were just applied. If the watch keeps up, they are in memory, and only
+     * its heartbeats check that the node is in contact with a leader.
+     */
+    void onApplied() {
+        synchronized (this) {
+            Optional<ChangePage> page =
+                    ended || reading || refused || heartbeatDue || !client.hasRoom()
+                            ? Optional.empty()
+                            : shared.database().appliedChanges(query);
+            if (page.isPresent() && bytes(page.get()) <= LARGE_PAGE_BYTES) {
+                release();
+                send(page.get());
+                return;
+            }
+        }
+        wake();
+    }
+
+    private void send(ChangePage page) {
+        if (heartbeatDue || !page.changes().isEmpty()) {
+            heartbeatDue = false;
+            client.send(page);
+        }
+        query = query.from(page.throughVersion() + 1);
+    }
+
+    /**
      * Reads the next page. Called when there may be more changes, or the client has more capacity.
      */
     @Override
@@ -147,12 +175,8 @@ final class Watch implements KvStream {
                 release();
                 return;
             }
-            if (heartbeatDue || !page.changes().isEmpty()) {
-                heartbeatDue = false;
-                client.send(page);
-            }
             boolean moved = page.throughVersion() >= query.fromVersion();
-            query = query.from(page.throughVersion() + 1);
+            send(page);
             hasMore = wokenWhileReading || moved;
         }
         if (hasMore) {

@@ -77,7 +77,7 @@ public final class Watches implements NodeService, AutoCloseable {
 
     private void wakeAll() {
         wakeScheduled.set(false);
-        open.forEach(watch -> attempt(watch, watch::wake));
+        open.forEach(watch -> attempt(watch, watch::onApplied));
     }
 
     /** Runs a step of a watch. A failure ends only that watch. */

@@ -4,6 +4,7 @@ import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.state.LimitedCall;
+import io.quorate.kv.state.MergedCall;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.peer.v1.FeatureList;
@@ -14,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * The features of one node. A feature changes the result of applying a command, so it may be used
- * only once every member has it: a version of a program, the {@link LimitedCall}, or the {@link
- * VersionedStore#UPGRADE}.
+ * only once every member has it: a version of a program, the {@link LimitedCall}, the {@link
+ * MergedCall}, or the {@link VersionedStore#UPGRADE}.
  *
  * @param jars for each feature, the name of the jar that provides it; empty if there is none
  */
@@ -34,6 +35,7 @@ public record Features(Map<ProgramId, String> jars) {
         if (agreesToUpgrade) {
             jars.put(VersionedStore.UPGRADE, "");
             jars.put(LimitedCall.ID, "");
+            jars.put(MergedCall.ID, "");
         }
         return new Features(jars);
     }
@@ -98,8 +100,7 @@ public record Features(Map<ProgramId, String> jars) {
 
     /** The programs that clients can call. */
     public Stream<ProgramId> programs() {
-        return jars.keySet().stream()
-                .filter(id -> !id.equals(VersionedStore.UPGRADE) && !id.equals(LimitedCall.ID));
+        return jars.keySet().stream().filter(id -> !Programs.isReserved(id.name()));
     }
 
     public boolean has(ProgramId feature) {

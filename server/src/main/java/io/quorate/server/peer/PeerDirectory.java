@@ -46,6 +46,7 @@ public final class PeerDirectory {
 
     private final NodeId self;
     private final Features own;
+    private final long ownBoot;
     private final Transport transport;
     private final Scheduler scheduler;
     private final Map<NodeId, Features> features = new ConcurrentHashMap<>();
@@ -56,6 +57,7 @@ public final class PeerDirectory {
      */
     private final Map<NodeId, Long> featuresConnection = new ConcurrentHashMap<>();
 
+    private final Map<NodeId, Long> boots = new ConcurrentHashMap<>();
     private final Map<NodeId, String> builds = new ConcurrentHashMap<>();
     private final Map<NodeId, String> clientAddresses = new ConcurrentHashMap<>();
     private final Map<NodeId, Map<String, String>> frontEnds = new ConcurrentHashMap<>();
@@ -66,6 +68,7 @@ public final class PeerDirectory {
     public PeerDirectory(NodeId self, Features own, Transport transport, Scheduler scheduler) {
         this.self = self;
         this.own = own;
+        this.ownBoot = Long.reverse(scheduler.wallMillis()) ^ scheduler.nanoTime();
         this.transport = transport;
         this.scheduler = scheduler;
         features.put(self, own);
@@ -95,6 +98,16 @@ public final class PeerDirectory {
                                         link.peer().equals(member)
                                                 && link.connected()
                                                 && link.connects() == connection);
+    }
+
+    /** A number that differs between the starts of this node. */
+    public long ownBoot() {
+        return ownBoot;
+    }
+
+    /** The boot in a peer's last report; those of 0.3.0 and older have none. */
+    public Optional<Long> bootOf(NodeId peer) {
+        return Optional.ofNullable(boots.get(peer));
     }
 
     /** The features that a node reported last; empty if it has not since it last connected. */
@@ -216,6 +229,7 @@ public final class PeerDirectory {
     void record(NodeId peer, long connection, NodeInfo info) {
         if (info.hasFeatures()) {
             features.put(peer, Features.of(info.getFeatures()));
+            boots.compute(peer, (same, former) -> info.hasBoot() ? info.getBoot() : null);
             featuresConnection.put(peer, connection);
             carriedBytes.put(
                     peer,

@@ -175,6 +175,7 @@ public final class PeerExchange implements NodeService {
                 NodeInfo.newBuilder()
                         .setRequestId(request.getId())
                         .setBuild(Version.TEXT)
+                        .setBoot(directory.ownBoot())
                         .setFeatures(directory.ownFeatures().toMessage())
                         .setCarriedBytesMax(transport.carriedBytesMax())
                         .setClockMillis(scheduler.wallMillis())

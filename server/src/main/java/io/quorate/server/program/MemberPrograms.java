@@ -8,6 +8,7 @@ import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.LimitedCall;
+import io.quorate.kv.state.MergedCall;
 import io.quorate.kv.state.ProgramUse;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.peer.Features;
@@ -76,13 +77,26 @@ public final class MemberPrograms {
      * restart with an older build, which cannot apply the call.
      */
     boolean mayLimitCalls(List<NodeId> members) {
-        return allHave(LimitedCall.ID, members)
-                && (used.get().containsKey(LimitedCall.ID.name())
-                        || peers.allSupport(LimitedCall.ID, members));
+        return mayUse(LimitedCall.ID, members);
+    }
+
+    /** As {@link #mayLimitCalls}, for a {@link MergedCall}. */
+    public boolean mayMergeCalls(List<NodeId> members) {
+        return mayUse(MergedCall.ID, members);
+    }
+
+    private boolean mayUse(ProgramId feature, List<NodeId> members) {
+        return allHave(feature, members)
+                && (used.get().containsKey(feature.name()) || peers.allSupport(feature, members));
     }
 
     boolean allHave(ProgramId program, List<NodeId> members) {
-        return members.stream().allMatch(member -> has(member, program));
+        for (NodeId member : members) {
+            if (!has(member, program)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean has(NodeId member, ProgramId program) {
@@ -136,7 +150,7 @@ public final class MemberPrograms {
                 .filter(id -> id.name().equals(name))
                 .forEach(versions::add);
         ProgramUse last = used.get().get(name);
-        if (last != null && !last.program().equals(LimitedCall.ID)) {
+        if (last != null && !Programs.isReserved(name)) {
             versions.add(last.program());
             versions.tailSet(last.program(), false).clear();
         }

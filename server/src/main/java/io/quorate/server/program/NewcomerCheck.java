@@ -5,9 +5,10 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.state.LimitedCall;
+import io.quorate.kv.state.ProgramUse;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.peer.Features;
@@ -93,9 +94,11 @@ public final class NewcomerCheck {
     }
 
     private void admit(NodeId member, Features features) {
-        boolean limitsCalls = store.programs().used().containsKey(LimitedCall.ID.name());
-        if ((store.isUpgraded() && !features.has(VersionedStore.UPGRADE))
-                || (limitsCalls && !features.has(LimitedCall.ID))) {
+        boolean lacksForm =
+                store.programs().used().values().stream()
+                        .map(ProgramUse::program)
+                        .anyMatch(used -> Programs.isReserved(used.name()) && !features.has(used));
+        if (lacksForm || (store.isUpgraded() && !features.has(VersionedStore.UPGRADE))) {
             throw new ProgramMissingException(
                     "node "
                             + member

@@ -1,5 +1,6 @@
 package io.quorate.server.writable;
 
+import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -11,6 +12,7 @@ import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.access.Gate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.credentials.NodeCredentials;
+import io.quorate.server.forward.PeerForwarding;
 import io.quorate.server.peer.PeerConnections;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -19,8 +21,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends a dry run the way that a write goes: to this node, and from a follower over its connection
- * to the leader's client port. It explains what has stopped it. Thread-safe.
+ * Sends a dry run the way that a write goes: to this node, and from a follower to the leader. It
+ * explains what has stopped it. Thread-safe.
  */
 @Singleton
 public final class WriteRoute {
@@ -29,6 +31,7 @@ public final class WriteRoute {
 
     private final NodeConfig config;
     private final DryRuns dryRuns;
+    private final PeerForwarding peers;
     private final PeerConnections connections;
     private final NodeCredentials credentials;
     private final Denials denials = new Denials(System::nanoTime);
@@ -39,10 +42,12 @@ public final class WriteRoute {
     WriteRoute(
             NodeConfig config,
             DryRuns dryRuns,
+            PeerForwarding peers,
             PeerConnections connections,
             NodeCredentials credentials) {
         this.config = config;
         this.dryRuns = dryRuns;
+        this.peers = peers;
         this.connections = connections;
         this.credentials = credentials;
     }
@@ -115,6 +120,30 @@ public final class WriteRoute {
         }
 
         CompletionStage<Optional<Finding>> ask(WriteRequest request, boolean forwards) {
+            NodeId id = NodeId.of(node);
+            return peers.reaches(id)
+                    ? peers.call(id, KvMethod.WRITE, request, TIMEOUT_NANOS)
+                            .handle(
+                                    (reply, failure) ->
+                                            failure == null
+                                                    ? Optional.empty()
+                                                    : onPeerFailure(KvFailure.of(failure)))
+                    : askClientPort(request, forwards);
+        }
+
+        private Optional<Finding> onPeerFailure(KvFailure failure) {
+            return failure.isAnswer()
+                    ? refusal(failure.detail())
+                    : suspected(
+                            cannotForward(
+                                    "",
+                                    failure.detail().getMessage(),
+                                    "check the network to the leader's peer address in 'quorate cluster members'"));
+        }
+
+        /** Asks a leader of 0.3.0 or older. */
+        private CompletionStage<Optional<Finding>> askClientPort(
+                WriteRequest request, boolean forwards) {
             Optional<Finding> denial = denials.standing(node, forwards);
             if (denial.isPresent()) {
                 return CompletableFuture.completedFuture(denial);
@@ -202,13 +231,17 @@ public final class WriteRoute {
         }
 
         private WriteObstacle cannotForward(String reason, String remedy) {
+            return cannotForward(address, reason, remedy);
+        }
+
+        private WriteObstacle cannotForward(String at, String reason, String remedy) {
             return new WriteObstacle(
                     WriteObstacle.Kind.FORWARDING,
                     "node "
                             + config.self()
                             + " cannot forward writes to its leader, node "
                             + node
-                            + (address.isEmpty() ? "" : " at " + address)
+                            + (at.isEmpty() ? "" : " at " + at)
                             + ": "
                             + reason,
                     remedy);

@@ -80,6 +80,7 @@ final class ModelNode implements Scheduler {
                                 () -> false,
                                 new Readers(Runnable::run),
                                 this),
+                        0,
                         engine,
                         store);
         this.clocks = group.clocks();

@@ -36,7 +36,8 @@ import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.group.Group;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.frontend.ForwardingService;
+import io.quorate.server.forward.ForwardingService;
+import io.quorate.server.forward.PeerForwarding;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.peer.Features;
@@ -208,11 +209,12 @@ class TwoGroupsTest {
                                 new StoredGroup(storage, "raft", Map.of()),
                                 Engines.onClassPath(config::engineSettings),
                                 new KvStateMachine(store)));
-        KvGroup parts = new KvGroup(node, group.engine(), store);
+        KvGroup parts = new KvGroup(node, number, group.engine(), store);
         MethodTable handlers = new MethodTable(new Failures(member -> ""));
-        KvService service =
-                ForwardingService.of(
-                        parts, handlers, leader -> address(leader, number), member -> "");
+        ForwardingService service =
+                parts.forwardingFor(handlers, leader -> address(leader, number), member -> "");
+        parts.peerForwarding()
+                .serve(new PeerForwarding.Services(handlers, service.localBatches(), handlers));
         group.start();
         parts.start();
         open.add((AutoCloseable) parts::stop);

@@ -26,6 +26,9 @@ final class FakeChanges implements KvDatabase {
                 throw new AssertionError("the test has prepared no answer");
             };
 
+    /** What the applying thread has left in memory. */
+    Optional<ChangePage> inMemory = Optional.empty();
+
     void answer(Function<ChangeQuery, CompletionStage<ChangePage>> next) {
         answer = next;
     }
@@ -38,6 +41,11 @@ final class FakeChanges implements KvDatabase {
     @Override
     public CompletionStage<ChangePage> changes(ChangeQuery query, ReadMode mode) {
         return answer.apply(query);
+    }
+
+    @Override
+    public Optional<ChangePage> appliedChanges(ChangeQuery query) {
+        return inMemory;
     }
 
     @Override

@@ -96,6 +96,29 @@ class WatchesTest {
     }
 
     @Test
+    void liveWatchGetsAppliedChangesWithoutAReadAndGoesOnAfterThem() {
+        database.answer(through(7, Bytes.utf8("v")));
+        Watch watch = begin(client);
+        List<Long> asked = new ArrayList<>();
+        database.answer(
+                query -> {
+                    asked.add(query.fromVersion());
+                    return nothing(query);
+                });
+        ChangePage page =
+                new ChangePage(List.of(new KvChange(8, Bytes.utf8("k"), Optional.empty())), 9);
+        database.inMemory = Optional.of(page);
+
+        database.applied();
+        wakeUps.remove(0).run();
+        assertThat(client.pages).last().isEqualTo(page);
+        assertThat(asked).isEmpty();
+
+        watch.heartbeat();
+        assertThat(asked).containsExactly(10L);
+    }
+
+    @Test
     void watchOutlastsATimeWithoutLeaderAndGoesOnWhereItWas() {
         database.answer(through(7, Bytes.utf8("v")));
         Watch watch = begin(client);

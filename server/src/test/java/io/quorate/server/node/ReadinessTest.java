@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node is ready only while its writes would work. No test makes a write to find that out. */
+/** A node is ready only while its writes would work. */
 @Timeout(180)
 class ReadinessTest {
 
@@ -63,18 +63,9 @@ class ReadinessTest {
         TestNodes.await(() -> get(node, "/health/ready").equals("ready"));
     }
 
-    /** Waits until the node names the cause. It must not be ready before. */
-    private void awaitCause(Node node, String cause) {
-        TestNodes.await(
-                () -> {
-                    String answer = get(node, "/health/ready");
-                    assertThat(answer).startsWith("not ready");
-                    return answer.contains(cause);
-                });
-    }
-
     @Test
-    void certificateWithoutClientAuthIsNamedAtTheStartAndAfterAReload() throws IOException {
+    void certificateWithoutClientAuthStopsNoWriteButIsNamedAtTheStartAndAfterAReload()
+            throws IOException {
         CertificateAuthority authority = new CertificateAuthority("ca").forServersOnly(true);
         CertificateAuthority.Issued own = authority.issue(directory, "node");
         try (TestNodes nodes =
@@ -84,17 +75,15 @@ class ReadinessTest {
                         "server.tls_trust=" + authority.writeTo(directory.resolve("ca.crt")))) {
             Node follower = nodes.node(nodes.follower());
             Node leader = nodes.node(nodes.leader());
-            awaitCause(follower, "lacks the extended key usage clientAuth");
-            TestNodes.await(() -> get(follower, "/health/ready?writes=false").equals("ready"));
+            awaitReady(follower);
             awaitReady(leader);
-            assertThat(get(leader, "/status")).contains("clientAuth");
+            assertThat(get(leader, "/status")).contains("lacks the extended key usage clientAuth");
 
             authority.forServersOnly(false).issue(directory, "node");
-            awaitReady(follower);
-            assertThat(get(follower, "/status")).doesNotContain("clientAuth");
+            TestNodes.await(() -> !get(follower, "/status").contains("clientAuth"));
 
             authority.forServersOnly(true).issue(directory, "node");
-            TestNodes.await(() -> get(follower, "/health/ready").contains("clientAuth"));
+            TestNodes.await(() -> get(follower, "/status").contains("clientAuth"));
         }
     }
 
@@ -109,28 +98,14 @@ class ReadinessTest {
     }
 
     @Test
-    void followerWhoseRoleAllowsNoWritesIsNotReadyUntilItDoes() throws IOException {
-        KvToken token = KvToken.of(TokenText.make("nodes"));
-        try (TestNodes nodes = start(usersWith(token, KvRole.READ))) {
-            Node follower = nodes.node(nodes.follower());
-            awaitCause(follower, "the role node in the users file");
-
-            usersWith(token, KvRole.NODE);
-
-            awaitReady(follower);
-        }
-    }
-
-    @Test
-    void followerThatRedirectsNeedsNoAccessToTheLeader() throws IOException {
-        String[] users = usersWith(KvToken.of(TokenText.make("nodes")), KvRole.READ);
-        try (TestNodes nodes = start(users[0], users[1], "server.routing=redirect")) {
+    void followerNeedsNoAccessToTheLeadersClientPort() throws IOException {
+        try (TestNodes nodes = start(usersWith(KvToken.of(TokenText.make("nodes")), KvRole.READ))) {
             awaitReady(nodes.node(nodes.follower()));
         }
     }
 
     @Test
-    void leaderThatIsNotAtItsClientAddressIsNamedAndAStrangerThereGetsNoWrite() throws IOException {
+    void writeReachesTheLeaderAndNotAStrangerAtItsClientAddress() throws IOException {
         try (TestNodes nodes = start("consensus.storage=wal", "server.admin=local")) {
             int moved = nodes.follower();
             String announced = nodes.address(moved);
@@ -138,20 +113,24 @@ class ReadinessTest {
             nodes.start(moved, "server.listen=localhost:0");
             TestNodes.await(() -> leads(nodes, moved));
             Node follower = nodes.node(nodes.follower());
-            TestNodes.await(() -> get(follower, "/health/ready").contains(" at " + announced));
 
             Path other = Files.createDirectory(directory.resolve("other"));
             try (TestNodes stranger = TestNodes.standalone(other, "memory", announced)) {
-                awaitCause(follower, "answers there");
+                TestNodes.await(
+                        () ->
+                                follower.engineStatus()
+                                        .flatMap(EngineStatus::leader)
+                                        .equals(Optional.of(NodeId.of(moved))));
+                awaitReady(follower);
                 KvConnection client =
                         KvProtocol.all()
                                 .named("grpc")
                                 .connect(follower.clientAddress(), KvSecurity.NONE);
                 WriteRequest.Builder write = WriteRequest.newBuilder();
-                write.getCreateColumnFamilyBuilder().setName("lost");
+                write.getCreateColumnFamilyBuilder().setName("new");
 
                 assertThat(client.call(KvMethod.WRITE, write.build(), TimeUnit.MINUTES.toNanos(1)))
-                        .failsWithin(Duration.ofMinutes(1));
+                        .succeedsWithin(Duration.ofMinutes(1));
                 client.close();
                 assertThat(stranger.node(1).engineStatus().map(EngineStatus::applied).orElse(0L))
                         .isZero();

@@ -94,9 +94,8 @@ class RoutingTest {
         }
     }
 
-    /** Its callers are not to blame. */
     @Test
-    void nodeThatTheLeaderDoesNotKnowNamesTheLeader() throws IOException {
+    void followerForwardsWithoutAccessToTheLeadersClientPort() throws IOException {
         KvToken writer = KvToken.of(TokenText.make("w"));
         Files.writeString(
                 directory.resolve("users"),
@@ -110,12 +109,7 @@ class RoutingTest {
                         "server.node_token_file=" + directory.resolve("node.token"))) {
             int follower = nodes.leader() % 3 + 1;
             try (KvClient alone = at(nodes, follower, "grpc", Optional.of(writer))) {
-                assertRefusedAsNotLeading(alone);
-            }
-            KvClientConfig follows =
-                    KvClientConfig.of(List.of(nodes.address(follower, "grpc"))).showing(writer);
-            try (KvClient client = KvClient.create(follows)) {
-                assertThat(client.now().put("default", KEY, KEY)).isPositive();
+                assertThat(alone.now().put("default", KEY, KEY)).isPositive();
             }
         }
     }

@@ -24,9 +24,9 @@ import io.quorate.kv.etcd.v3.ResponseOp;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
-import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.simulation.server.ClientPorts;
+import io.quorate.simulation.server.DecidedCall;
 import io.quorate.simulation.server.HostScheduler;
 import io.quorate.simulation.server.SimulatedServer;
 import io.quorate.testkit.sim.SimHost;
@@ -147,25 +147,28 @@ final class EtcdWorld implements SimServer {
             note(model.leases().isEmpty() ? "an outage" : "an outage with leases");
         }
         lastMillis = now;
-        if (!(command.action() instanceof KvCommand.Run run)) {
-            return Optional.empty();
+        List<DecidedCall> calls = DecidedCall.in(command, outcome);
+        if (calls.size() > 1) {
+            note("a merged entry");
         }
-        if (outcome instanceof KvOutcome.Rejected rejected
-                && rejected.error() instanceof KvError.Invalid) {
-            return Optional.of("the program has failed: " + rejected.error().message());
+        for (DecidedCall call : calls) {
+            if (call.outcome() instanceof KvOutcome.Rejected rejected
+                    && rejected.error() instanceof KvError.Invalid) {
+                return Optional.of("the program has failed: " + rejected.error().message());
+            }
+            if (call.session().isEmpty()) {
+                return followExpiry(now).or(this::checkHistory);
+            }
+            SessionCall session = call.session().get();
+            if (call.outcome() instanceof KvOutcome.Replied replied
+                    && sessionCalls.add(List.of(session.session(), session.sequence()))) {
+                followWrites(
+                        Request.decodeAll(call.requests().orElseThrow()),
+                        Reply.decode(replied.reply()),
+                        now);
+            }
         }
-        if (command.session().isEmpty()) {
-            return followExpiry(now).or(this::checkHistory);
-        }
-        SessionCall call = command.session().get();
-        if (outcome instanceof KvOutcome.Replied replied
-                && sessionCalls.add(List.of(call.session(), call.sequence()))) {
-            followWrites(
-                    Request.decodeAll(LimitedCall.callIn(run).orElseThrow().arguments().get(1)),
-                    Reply.decode(replied.reply()),
-                    now);
-        }
-        return checkHistory();
+        return calls.isEmpty() ? Optional.empty() : checkHistory();
     }
 
     private void followWrites(List<Request> batch, Reply reply, long now) {

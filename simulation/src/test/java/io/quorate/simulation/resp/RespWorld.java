@@ -13,6 +13,7 @@ import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
+import io.quorate.kv.SessionCall;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.resp.data.Event;
@@ -21,6 +22,7 @@ import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.wire.Text;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.simulation.server.ClientPorts;
+import io.quorate.simulation.server.DecidedCall;
 import io.quorate.simulation.server.HostScheduler;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -151,20 +153,12 @@ final class RespWorld implements SimServer {
 
     private void check(KvCommand command, KvOutcome outcome) {
         model.passTo(command.timeMillis());
-        if (outcome instanceof KvOutcome.Rejected rejected
-                && !(rejected.error() instanceof KvError.BadSequence)) {
-            throw new Mismatch("a command is rejected: " + rejected.error().message());
+        requireAccepted(outcome);
+        List<DecidedCall> calls = DecidedCall.in(command, outcome);
+        if (calls.size() > 1) {
+            note("a merged entry");
         }
-        if (command.action() instanceof KvCommand.Run run
-                && outcome instanceof KvOutcome.Replied replied
-                && !isRetry(command, outcome)) {
-            KvCommand.Run call = LimitedCall.callIn(run).orElseThrow();
-            if (call.program().equals(PROGRAM) && !call.arguments().isEmpty()) {
-                units.check(
-                        call.arguments().get(0), replied.reply(), command.session().isPresent());
-                isOpen = true;
-            }
-        }
+        calls.forEach(this::check);
         List<Event> events = uncheckedEvents.removeFirst();
         model.events.check(events);
         for (Event event : events) {
@@ -174,13 +168,32 @@ final class RespWorld implements SimServer {
         }
     }
 
-    private boolean isRetry(KvCommand command, KvOutcome outcome) {
+    private void requireAccepted(KvOutcome outcome) {
+        if (outcome instanceof KvOutcome.Rejected rejected) {
+            if (!(rejected.error() instanceof KvError.BadSequence)) {
+                throw new Mismatch("a command is rejected: " + rejected.error().message());
+            }
+            note("a retry");
+        }
+    }
+
+    private void check(DecidedCall call) {
+        requireAccepted(call.outcome());
+        if (call.outcome() instanceof KvOutcome.Replied replied
+                && !isRetry(call.session(), replied)
+                && call.program().equals(PROGRAM)
+                && call.requests().isPresent()) {
+            units.check(call.requests().get(), replied.reply(), call.session().isPresent());
+            isOpen = true;
+        }
+    }
+
+    private boolean isRetry(Optional<SessionCall> session, KvOutcome outcome) {
         Optional<KvOutcome> first =
-                command.session()
-                        .map(
-                                call ->
-                                        outcomes.putIfAbsent(
-                                                List.of(call.session(), call.sequence()), outcome));
+                session.map(
+                        call ->
+                                outcomes.putIfAbsent(
+                                        List.of(call.session(), call.sequence()), outcome));
         if (first.isPresent() && !first.get().equals(outcome)) {
             throw new Mismatch("a repeated call gets " + outcome + " after " + first.get());
         }

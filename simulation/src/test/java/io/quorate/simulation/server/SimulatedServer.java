@@ -25,7 +25,8 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.disk.LocalDisk;
-import io.quorate.server.frontend.ForwardingService;
+import io.quorate.server.forward.ForwardingService;
+import io.quorate.server.forward.PeerForwarding;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.group.SharedParts;
 import io.quorate.server.kv.Failures;
@@ -114,14 +115,16 @@ public final class SimulatedServer implements KvNode {
                                 condition.disk(),
                                 new Readers(this::soon),
                                 scheduler),
+                        0,
                         engine,
                         store);
 
         MethodTable handlers = new MethodTable(new Failures(member -> ""));
         handlers.onImmediateCall(KvMethod.PING, ping -> KvMethod.PING.reply());
         this.forwarding =
-                ForwardingService.of(
-                        group, handlers, ClientPorts::addressOf, ClientPorts::addressOf);
+                group.forwardingFor(handlers, ClientPorts::addressOf, ClientPorts::addressOf);
+        group.peerForwarding()
+                .serve(new PeerForwarding.Services(handlers, forwarding.localBatches(), handlers));
         ports.open(host, handlers);
 
         List<NodeInfoPart> reports = new ArrayList<>(condition.reports());
@@ -200,6 +203,11 @@ public final class SimulatedServer implements KvNode {
     @Override
     public KvService service() {
         return forwarding;
+    }
+
+    @Override
+    public KvService batchService() {
+        return forwarding.merging();
     }
 
     @Override

@@ -1,8 +1,10 @@
-package io.quorate.server.frontend;
+package io.quorate.server.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
@@ -12,8 +14,14 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.kv.BatchWrites;
+import io.quorate.server.kv.Failures;
+import io.quorate.server.kv.MethodTable;
 import io.quorate.server.peer.PeerConnections;
+import io.quorate.server.peer.TestPeers;
 import io.quorate.server.thread.ManualScheduler;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +32,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+/** Forwarding to a leader of 0.3.0, which has reported no boot. */
 class ForwardingServiceTest {
 
     private static KvFailure notLeader() {
@@ -93,6 +104,12 @@ class ForwardingServiceTest {
     private final List<String> asked = new ArrayList<>();
     private final ManualScheduler scheduler = new ManualScheduler(0);
     private PeerConnections connections;
+    private TestPeers.Peer node;
+
+    @BeforeEach
+    void startNode(@TempDir Path directory) throws IOException {
+        node = new TestPeers(directory).startSilent(1, 0);
+    }
 
     private ForwardingService service(@Nullable KvFailure own, @Nullable KvFailure leader) {
         return before(new End("own", own), leader);
@@ -102,8 +119,25 @@ class ForwardingServiceTest {
         connections =
                 new PeerConnections(address -> new End(address, leader), Runnable::run, scheduler);
         IntFunction<String> addresses = member -> member == 2 ? "leader:2" : "";
+        return over(own, new ClientPortForwarding(connections, addresses));
+    }
+
+    private ForwardingService over(KvService own, ClientPortForwarding ports) {
+        MethodTable table = new MethodTable(new Failures(member -> ""));
+        table.onCall(KvMethod.WRITE, request -> own.call(KvMethod.WRITE, request));
+        table.onCall(KvMethod.GET, request -> own.call(KvMethod.GET, request));
         return new ForwardingService(
-                own, connections, addresses, addresses, TimeUnit.MINUTES.toNanos(1), scheduler);
+                new ForwardingService.GroupParts(
+                        Optional::empty,
+                        new BatchWrites(
+                                null, null, Programs.of(), KvLimits.DEFAULT, null, scheduler),
+                        new PeerForwarding(
+                                node.config(), 0, node.wire(), node.directory(), scheduler),
+                        TimeUnit.MINUTES.toNanos(1),
+                        scheduler),
+                table,
+                ports,
+                member -> "");
     }
 
     private static <Q extends Message> String outcome(KvService service, KvMethod<Q, ?> method) {
@@ -211,13 +245,11 @@ class ForwardingServiceTest {
                                 });
                     }
                 };
-        return new ForwardingService(
+        return over(
                 new End("own", notLeader()),
-                new PeerConnections(address -> leader, Runnable::run, scheduler),
-                member -> "leader:2",
-                member -> "",
-                TimeUnit.MINUTES.toNanos(1),
-                scheduler);
+                new ClientPortForwarding(
+                        new PeerConnections(address -> leader, Runnable::run, scheduler),
+                        member -> "leader:2"));
     }
 
     @Test

@@ -1,0 +1,279 @@
+package io.quorate.server.forward;
+
+import com.google.protobuf.Message;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.v1.ClusterHealthReply;
+import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.WriteReply;
+import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.kv.BatchWrites;
+import io.quorate.server.kv.MethodTable;
+import io.quorate.server.thread.Scheduler;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Forwards a call to the leader, once, if this node would refuse it because it does not lead. The
+ * caller gets the leader's answer. Streams are never forwarded.
+ */
+public final class ForwardingService implements KvService {
+    /**
+     * Limits the text of a failure that is quoted in an error message, so that the message fits
+     * into a protocol header.
+     */
+    private static final int REASON_LENGTH_MAX = 300;
+
+    /**
+     * This node's part of a group.
+     *
+     * @param redirectsTo the leader, if this node would refuse a write for no other reason
+     * @param timeoutNanos how long the leader may take
+     */
+    public record GroupParts(
+            Supplier<Optional<Member>> redirectsTo,
+            BatchWrites batches,
+            PeerForwarding peers,
+            long timeoutNanos,
+            Scheduler scheduler) {}
+
+    private final GroupParts group;
+    private final MethodTable own;
+    private final KvService ownBatches;
+    private final ClientPortForwarding clientPorts;
+    private final IntFunction<String> callersAddress;
+
+    /**
+     * @param own serves the calls at this node
+     * @param callersAddress returns the address at which this service's callers can reach a member,
+     *     over their own protocol
+     */
+    public ForwardingService(
+            GroupParts group,
+            MethodTable own,
+            ClientPortForwarding clientPorts,
+            IntFunction<String> callersAddress) {
+        this.group = group;
+        this.own = own;
+        this.ownBatches = group.batches().service(own.failures());
+        this.clientPorts = clientPorts;
+        this.callersAddress = callersAddress;
+    }
+
+    /** Serves the batches of the front ends of any node, without forwarding them. */
+    public KvService localBatches() {
+        return ownBatches;
+    }
+
+    /**
+     * Returns a view of this service for {@code caller}, which forwards no call after that caller
+     * has given up, or its timeout has expired.
+     */
+    public KvService to(KvCaller caller, BooleanSupplier hasGivenUp) {
+        Duration longest = Duration.ofNanos(group.timeoutNanos());
+        long patience =
+                caller.patience()
+                        .filter(timeout -> timeout.compareTo(longest) < 0)
+                        .orElse(longest)
+                        .toNanos();
+        Scheduler scheduler = group.scheduler();
+        long deadline = scheduler.nanoTime() + patience;
+        LongSupplier nanosLeft =
+                () -> hasGivenUp.getAsBoolean() ? 0 : deadline - scheduler.nanoTime();
+        return new KvService() {
+            @Override
+            public <Q extends Message, A extends Message> CompletionStage<A> call(
+                    KvMethod<Q, A> method, Q request) {
+                return new Call<>(method, request, nanosLeft, false).start(own);
+            }
+
+            @Override
+            public <Q extends Message, A extends Message> KvStream open(
+                    KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+                return own.open(method, request, sink);
+            }
+        };
+    }
+
+    /** Makes a call for a front end, which repeats a write in a session until it has an outcome. */
+    @Override
+    public <Q extends Message, A extends Message> CompletionStage<A> call(
+            KvMethod<Q, A> method, Q request) {
+        boolean isRepeated = request instanceof WriteRequest write && write.hasSession();
+        return new Call<>(method, request, group::timeoutNanos, isRepeated).start(own);
+    }
+
+    /**
+     * Returns a view of this service in which the leader merges batches; see {@link
+     * KvNode#batchService}.
+     */
+    public KvService merging() {
+        return new KvService() {
+            // The cast is safe: only the method WRITE has a WriteRequest.
+            @SuppressWarnings("unchecked")
+            @Override
+            public <Q extends Message, A extends Message> CompletionStage<A> call(
+                    KvMethod<Q, A> method, Q request) {
+                return request instanceof WriteRequest write && group.batches().isBatch(write)
+                        ? (CompletionStage<A>) writeBatch(write)
+                        : ForwardingService.this.call(method, request);
+            }
+
+            @Override
+            public <Q extends Message, A extends Message> KvStream open(
+                    KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+                return own.open(method, request, sink);
+            }
+        };
+    }
+
+    private CompletionStage<WriteReply> writeBatch(WriteRequest write) {
+        return new BatchCall(write)
+                .start(ownBatches)
+                .exceptionallyCompose(
+                        failure -> group.batches().recover(write, KvFailure.of(failure)));
+    }
+
+    /** One call, from this node to the leader's answer. */
+    private class Call<Q extends Message, A extends Message> {
+        private final KvMethod<Q, A> method;
+        private final LongSupplier nanosLeft;
+        private final boolean isRepeated;
+        final Q request;
+
+        Call(KvMethod<Q, A> method, Q request, LongSupplier nanosLeft, boolean isRepeated) {
+            this.method = method;
+            this.request = request;
+            this.nanosLeft = nanosLeft;
+            this.isRepeated = isRepeated;
+        }
+
+        /** A write skips the refusal, which would cost several exceptions. */
+        final CompletionStage<A> start(KvService local) {
+            Optional<Member> leader =
+                    method == KvMethod.WRITE ? group.redirectsTo().get() : Optional.empty();
+            if (leader.isPresent() && group.peers().reaches(leader.get().id())) {
+                return forward(
+                        leader.get().id(),
+                        () ->
+                                own.failures()
+                                        .of(new ConsensusError.NotLeader(leader).asException()));
+            }
+            return local.call(method, request)
+                    .exceptionallyCompose(failure -> onRefusal(KvFailure.of(failure)));
+        }
+
+        private CompletableFuture<A> onRefusal(KvFailure refusal) {
+            int leader = refusal.detail().getLeader();
+            return refusal.detail().getCode().equals(KvErrorCode.NOT_LEADER) && leader != 0
+                    ? forward(NodeId.of(leader), () -> refusal)
+                    : CompletableFuture.failedFuture(refusal);
+        }
+
+        private CompletableFuture<A> forward(NodeId leader, Supplier<KvFailure> refusal) {
+            long timeout = nanosLeft.getAsLong();
+            if (timeout <= 0) {
+                return CompletableFuture.failedFuture(refusal.get());
+            }
+            CompletableFuture<A> answer =
+                    group.peers().reaches(leader)
+                            ? send(leader, timeout)
+                            : clientPorts.call(
+                                    leader.value(), method, request, nanosLeft, isRepeated);
+            return answer.handle(
+                    (reply, failure) -> {
+                        if (failure != null) {
+                            throw failureForCaller(method, refusal.get(), KvFailure.of(failure));
+                        }
+                        return forCaller(reply);
+                    });
+        }
+
+        CompletableFuture<A> send(NodeId leader, long timeoutNanos) {
+            return group.peers().call(leader, method, request, timeoutNanos);
+        }
+    }
+
+    private final class BatchCall extends Call<WriteRequest, WriteReply> {
+        BatchCall(WriteRequest batch) {
+            super(KvMethod.WRITE, batch, group::timeoutNanos, true);
+        }
+
+        @Override
+        CompletableFuture<WriteReply> send(NodeId leader, long timeoutNanos) {
+            return group.peers().writeBatch(leader, request, timeoutNanos);
+        }
+    }
+
+    /**
+     * The leader's reply, with the members' addresses replaced by those for the caller's protocol.
+     */
+    // The cast is safe: the translated reply has the same type as the original.
+    @SuppressWarnings("unchecked")
+    private <A extends Message> A forCaller(A reply) {
+        if (!(reply instanceof ClusterHealthReply health)) {
+            return reply;
+        }
+        ClusterHealthReply.Builder translated = health.toBuilder();
+        translated
+                .getMembersBuilderList()
+                .forEach(member -> member.setClientAddress(callersAddress.apply(member.getNode())));
+        return (A) translated.build();
+    }
+
+    /**
+     * The failure to return to the caller. If the leader did not answer, no longer leads, or denies
+     * this node access, the caller gets a refusal that names the leader to try next. If a write may
+     * have taken effect, the caller gets an unknown outcome instead.
+     */
+    private static KvFailure failureForCaller(
+            KvMethod<?, ?> method, KvFailure refusal, KvFailure failure) {
+        ErrorDetail detail = failure.detail();
+        boolean mayHaveWritten = method == KvMethod.WRITE && detail.getOutcomeUnknown();
+        boolean leadsNoMore = detail.getCode().equals(KvErrorCode.NOT_LEADER);
+        if (failure.isAnswer() && !leadsNoMore && !ClientPortForwarding.isDenied(failure)) {
+            return failure;
+        }
+        if (mayHaveWritten) {
+            return KvFailure.answer(
+                    KvErrorCode.OUTCOME_UNKNOWN,
+                    "the write was passed to the leader, and its outcome is unknown: "
+                            + bounded(detail),
+                    true);
+        }
+        return leadsNoMore ? refusal : notForwarded(refusal, bounded(detail));
+    }
+
+    private static KvFailure notForwarded(KvFailure refusal, String reason) {
+        return refusal.withMessage(
+                refusal.getMessage() + "; this node could not forward the call: " + reason);
+    }
+
+    private static String bounded(ErrorDetail detail) {
+        String message = detail.getMessage();
+        return message.length() <= REASON_LENGTH_MAX
+                ? message
+                : message.substring(0, REASON_LENGTH_MAX) + "…";
+    }
+
+    @Override
+    public <Q extends Message, A extends Message> KvStream open(
+            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        return own.open(method, request, sink);
+    }
+}
