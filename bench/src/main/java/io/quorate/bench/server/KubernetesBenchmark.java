@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the load of a Kubernetes API server in consecutive rounds. Nothing is warmed up, so the
- * first round shows what a new node achieves.
+ * Measures the load of a Kubernetes API server in consecutive rounds. Nothing is warmed up: in the
+ * first rounds, the nodes and this client are both new.
  */
 final class KubernetesBenchmark {
 

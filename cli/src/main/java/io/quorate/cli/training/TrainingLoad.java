@@ -39,6 +39,8 @@ public final class TrainingLoad {
     private final Map<String, Traffic> protocols = new TreeMap<>();
     private final Set<String> failures = ConcurrentHashMap.newKeySet();
 
+    private final Set<String> served = ConcurrentHashMap.newKeySet();
+
     private TrainingLoad() {}
 
     /**
@@ -46,6 +48,7 @@ public final class TrainingLoad {
      *
      * @param addresses the nodes' addresses, by client protocol
      * @return the reasons of the requests that failed, as some may on a busy machine
+     * @throws IOException also if all requests of a protocol have failed
      */
     public static Set<String> run(Map<String, List<HostPort>> addresses, Duration length)
             throws IOException {
@@ -62,6 +65,9 @@ public final class TrainingLoad {
             }
         } catch (CompletionException e) {
             load.failures.add(CommandRunner.message(e));
+        }
+        if (!load.served.containsAll(load.protocols.keySet()) || load.served.isEmpty()) {
+            throw new IOException("the training has not reached every protocol: " + load.failures);
         }
         return load.failures;
     }
@@ -95,6 +101,7 @@ public final class TrainingLoad {
         for (int step = 0; step < stepsMin || isBefore(endNanos); step++) {
             try {
                 traffic.step(client).join();
+                served.add(name);
             } catch (CompletionException e) {
                 failures.add(name + ": " + CommandRunner.message(e));
                 return;

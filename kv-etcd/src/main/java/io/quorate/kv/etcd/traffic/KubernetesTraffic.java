@@ -35,6 +35,7 @@ final class KubernetesTraffic implements Traffic {
     private final EtcdClient etcd;
     private final Map<Integer, Stored> createdByClient = new ConcurrentHashMap<>();
     private final AtomicLong objects = new AtomicLong();
+    private long watchedRevision;
     private final AtomicLong events = new AtomicLong();
 
     private KubernetesTraffic(TrafficPlan plan) {
@@ -68,7 +69,17 @@ final class KubernetesTraffic implements Traffic {
                 "Watch/Watch",
                 WatchRequest.newBuilder().setCreateRequest(watch).build(),
                 WatchResponse.getDefaultInstance(),
-                reply -> events.addAndGet(reply.getEventsCount()));
+                this::count);
+    }
+
+    /** An event that comes twice or out of order does not count, so it cannot hide a lost one. */
+    private synchronized void count(WatchResponse reply) {
+        for (var event : reply.getEventsList()) {
+            if (event.getKv().getModRevision() > watchedRevision) {
+                watchedRevision = event.getKv().getModRevision();
+                events.incrementAndGet();
+            }
+        }
     }
 
     @Override
