@@ -9,8 +9,15 @@ final class CommitNotice {
     /** Two ticks enclose at least one whole interval. */
     private static final int PAUSE_TICKS = 2;
 
+    /** Regular heartbeats that are no further apart than a pause need no help. */
+    private final boolean isNeeded;
+
     private long lastCommitTick = -PAUSE_TICKS;
     private long dueTick = Long.MAX_VALUE;
+
+    CommitNotice(int heartbeatTicks) {
+        this.isNeeded = heartbeatTicks > PAUSE_TICKS;
+    }
 
     void onCommitted(long nowTick) {
         dueTick = nowTick - lastCommitTick >= PAUSE_TICKS ? nowTick : nowTick + PAUSE_TICKS;
@@ -24,6 +31,6 @@ final class CommitNotice {
 
     /** The ticks until a notice is due; more than any heartbeat interval if none is pending. */
     long ticksLeft(long nowTick) {
-        return dueTick - nowTick;
+        return isNeeded ? dueTick - nowTick : Long.MAX_VALUE;
     }
 }

@@ -34,7 +34,7 @@ final class Leader implements Role {
     private final LeadershipTransfer transfer;
     private final PriorityTakeover takeover;
     private final HeartbeatPace pace;
-    private final CommitNotice notice = new CommitNotice();
+    private final CommitNotice notice;
     private final long ownTerm;
     private final long firstIndexOfTerm;
     private long uncommittedBytes;
@@ -53,6 +53,7 @@ final class Leader implements Role {
         this.pace =
                 new HeartbeatPace(
                         node.duration(1), timing.heartbeatTicks(), timing.electionTicksMin());
+        this.notice = new CommitNotice(timing.heartbeatTicks());
         this.ownTerm = node.term();
         this.firstIndexOfTerm = log.lastIndex() + 1;
         long lastTerm = log.lastTerm();
