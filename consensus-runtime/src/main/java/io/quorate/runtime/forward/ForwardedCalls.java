@@ -50,7 +50,7 @@ public final class ForwardedCalls implements AutoCloseable {
         /** A number that differs between the starts of this node. */
         long boot();
 
-        /** Empty while there is none. */
+        /** Empty while there is none, or its boot is unknown. */
         Optional<Connection> connectionTo(NodeId peer);
 
         long nanoTime();
@@ -62,7 +62,7 @@ public final class ForwardedCalls implements AutoCloseable {
     /**
      * A connection to a peer.
      *
-     * @param boot the peer's boot, as last reported; another boot ignores the calls
+     * @param boot the boot at its other end; any other ignores the calls
      * @param number differs between the connections to that peer
      */
     public record Connection(long boot, long number) {}
@@ -297,14 +297,8 @@ public final class ForwardedCalls implements AutoCloseable {
         for (int i = 0; i < run.bodies().size(); i++) {
             long number = run.first() + i;
             if (kind == ForwardLink.Kind.COMMAND) {
-                take(to, number)
-                        .ifPresent(
-                                call ->
-                                        call.answer()
-                                                .completeExceptionally(
-                                                        new NoAnswer(
-                                                                "the queue to its peer port takes nothing",
-                                                                false)));
+                NoAnswer unsent = new NoAnswer("the queue to its peer port takes nothing", false);
+                take(to, number).ifPresent(call -> call.answer().completeExceptionally(unsent));
             } else if (!run.bodies().get(i).isEmpty()) {
                 link.send(to, kind, Run.of(run.session(), number, Bytes.EMPTY));
             }

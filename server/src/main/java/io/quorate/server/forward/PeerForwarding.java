@@ -75,7 +75,7 @@ public final class PeerForwarding implements NodeService {
         public Optional<ForwardedCalls.Connection> connectionTo(NodeId peer) {
             for (PeerLink link : transport.links()) {
                 if (link.peer().equals(peer) && link.connected()) {
-                    return peers.bootOf(peer)
+                    return peers.bootOver(link)
                             .map(boot -> new ForwardedCalls.Connection(boot, link.connects()));
                 }
             }
@@ -153,7 +153,7 @@ public final class PeerForwarding implements NodeService {
 
     /** Whether a node takes such calls. One of 0.3.0 takes them only at its client port. */
     public boolean reaches(NodeId leader) {
-        return peers.bootOf(leader).isPresent();
+        return peers.reportsBoot(leader);
     }
 
     /** Calls the leader. The result fails only with a {@link KvFailure}. */

@@ -32,7 +32,7 @@ final class BatchMerger<T> {
     static final long LINGER_MILLIS_MAX = 2;
 
     /** A round with this many bytes is worth its cost, and need not wait for the one in flight. */
-    static final int FULL_BYTES = 32 << 10;
+    static final int FULL_BYTES = 16 << 10;
 
     private final Scheduler scheduler;
     private final Function<List<T>, CompletionStage<?>> proposer;
@@ -63,9 +63,6 @@ final class BatchMerger<T> {
         this.timer = new RecurringTask(scheduler, HOLD_MILLIS_MAX, this::endHoldIfDue);
     }
 
-    /**
-     * @param bytes at most {@link #FULL_BYTES}
-     */
     void add(Object kind, T batch, int bytes) {
         boolean isFirst;
         boolean isIdle;
@@ -120,14 +117,11 @@ final class BatchMerger<T> {
 
     /** The burst lets this thread run the engine's loop, for all entries at once. */
     private void propose(Collection<List<T>> entries) {
-        if (!entries.isEmpty()) {
-            Burst.run(
-                    () ->
-                            entries.forEach(
-                                    batches ->
-                                            proposer.apply(batches)
-                                                    .whenComplete((done, failure) -> onOutcome())));
-        }
+        Burst.run(() -> entries.forEach(this::proposeEntry));
+    }
+
+    private void proposeEntry(List<T> batches) {
+        proposer.apply(batches).whenComplete((done, failure) -> onOutcome());
     }
 
     private void onOutcome() {

@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * the leader, or else from that of the front end's own node, which applies the write too.
  */
 public final class BatchWrites {
+    private static final int PART_BYTES_MAX = 2 * BatchMerger.FULL_BYTES;
+
     /** The outcome of a write that has run, if neither node has its reply any more. */
     private static final ErrorDetail REPLY_LOST =
             ErrorDetail.newBuilder()
@@ -116,8 +118,7 @@ public final class BatchWrites {
         this.database = database;
         this.proposing = proposing;
         this.merger = new BatchMerger<>(scheduler, this::propose);
-        this.bytesMax =
-                limits.commandBytesMax() >= 4 * BatchMerger.FULL_BYTES ? BatchMerger.FULL_BYTES : 0;
+        this.bytesMax = limits.commandBytesMax() >= 4 * PART_BYTES_MAX ? PART_BYTES_MAX : 0;
         for (KvProgram program : available.all().values()) {
             if (program instanceof BatchProgram batching) {
                 programs.putIfAbsent(program.name(), batching);

@@ -65,6 +65,8 @@ public final class PeerDirectory {
     private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
     private final List<BiConsumer<NodeId, Long>> clockListeners = new CopyOnWriteArrayList<>();
 
+    private volatile Runnable onNewConnection = () -> {};
+
     public PeerDirectory(NodeId self, Features own, Transport transport, Scheduler scheduler) {
         this.self = self;
         this.own = own;
@@ -105,9 +107,25 @@ public final class PeerDirectory {
         return ownBoot;
     }
 
-    /** The boot in a peer's last report; those of 0.3.0 and older have none. */
-    public Optional<Long> bootOf(NodeId peer) {
-        return Optional.ofNullable(boots.get(peer));
+    /** Whether a peer's last report had its boot, which those of 0.3.0 and older lack. */
+    public boolean reportsBoot(NodeId peer) {
+        return boots.containsKey(peer);
+    }
+
+    /**
+     * The boot that a peer has reported over the connection that a link has now. If it has not yet,
+     * it is asked at once.
+     */
+    public Optional<Long> bootOver(PeerLink link) {
+        if (featuresConnection.getOrDefault(link.peer(), -1L) != link.connects()) {
+            onNewConnection.run();
+            return Optional.empty();
+        }
+        return Optional.ofNullable(boots.get(link.peer()));
+    }
+
+    void onNewConnection(Runnable poll) {
+        onNewConnection = poll;
     }
 
     /** The features that a node reported last; empty if it has not since it last connected. */

@@ -104,6 +104,7 @@ public final class PeerExchange implements NodeService {
 
     @Override
     public void start() {
+        directory.onNewConnection(() -> scheduler.after(0, this::pollNewConnections));
         scheduler.after(0, this::pollAll);
     }
 
@@ -184,10 +185,14 @@ public final class PeerExchange implements NodeService {
         parts.forEach(part -> part.addTo(info));
         sender.send(
                 ReservedGroups.NODE_INFO, peer, PeerSender.RESPONSE, info.build().toByteArray());
-        // If the requester has not been polled over its present connection, as after its restart,
-        // poll it at once instead of at the next poll interval.
+        // The requester may just have restarted.
+        pollNewConnections();
+    }
+
+    /** Polls over each new connection at once, instead of at the next poll interval. */
+    private void pollNewConnections() {
         for (PeerLink link : transport.links()) {
-            if (link.peer().equals(peer) && link.connected() && pollsOf(link).sent == 0) {
+            if (link.connected() && pollsOf(link).sent == 0) {
                 poll(link);
             }
         }

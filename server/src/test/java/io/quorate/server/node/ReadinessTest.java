@@ -10,6 +10,7 @@ import io.quorate.api.NodeId;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvRole;
@@ -24,7 +25,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -116,12 +116,6 @@ class ReadinessTest {
 
             Path other = Files.createDirectory(directory.resolve("other"));
             try (TestNodes stranger = TestNodes.standalone(other, "memory", announced)) {
-                TestNodes.await(
-                        () ->
-                                follower.engineStatus()
-                                        .flatMap(EngineStatus::leader)
-                                        .equals(Optional.of(NodeId.of(moved))));
-                awaitReady(follower);
                 KvConnection client =
                         KvProtocol.all()
                                 .named("grpc")
@@ -129,13 +123,22 @@ class ReadinessTest {
                 WriteRequest.Builder write = WriteRequest.newBuilder();
                 write.getCreateColumnFamilyBuilder().setName("new");
 
-                assertThat(client.call(KvMethod.WRITE, write.build(), TimeUnit.MINUTES.toNanos(1)))
-                        .succeedsWithin(Duration.ofMinutes(1));
+                TestNodes.await(() -> isWritten(client, write.build()));
                 client.close();
                 assertThat(stranger.node(1).engineStatus().map(EngineStatus::applied).orElse(0L))
                         .isZero();
             }
         }
+    }
+
+    /** Until the follower knows its new leader it may refuse, but never with an unknown outcome. */
+    private static boolean isWritten(KvConnection client, WriteRequest write) {
+        Throwable failure =
+                client.call(KvMethod.WRITE, write, TimeUnit.MINUTES.toNanos(1))
+                        .handle((reply, why) -> why)
+                        .join();
+        assertThat(failure != null && KvFailure.of(failure).detail().getOutcomeUnknown()).isFalse();
+        return failure == null;
     }
 
     private static boolean leads(TestNodes nodes, int node) {

@@ -87,6 +87,25 @@ class PeerExchangeTest {
     }
 
     @Test
+    void theBootOfAPeerCountsOnlyForItsConnectionAndIsAskedForAtOnce() {
+        TestPeers.Peer own = peers.start(1, 0);
+        PeerDirectory first = peers.start(2, 0).directory();
+        peers.start(3, 0);
+        peers.advance(3_000);
+        assertThat(own.directory().bootOver(own.wire().links().get(0))).contains(first.ownBoot());
+
+        peers.lost =
+                envelope -> envelope.from().equals(TWO) && envelope.kind() == PeerSender.REQUEST;
+        PeerDirectory second = peers.start(2, 5_000).directory();
+        assertThat(own.directory().bootOver(own.wire().links().get(0))).isEmpty();
+        assertThat(own.directory().reportsBoot(TWO)).isTrue();
+        peers.advance(30);
+
+        assertThat(own.directory().bootOver(own.wire().links().get(0))).contains(second.ownBoot());
+        assertThat(second.ownBoot()).isNotEqualTo(first.ownBoot());
+    }
+
+    @Test
     void responseOfAnEarlierBootIsIgnored() {
         peers.start(2, 0, FEATURE);
         peers.lost = envelope -> envelope.kind() == PeerSender.RESPONSE;
