@@ -126,7 +126,7 @@ class SubmitSimulationTest {
                         "sequence >= first"),
                 new PlantedMistake(
                         "the outcomes in an envelope are numbered without their gaps",
-                        "Run",
+                        "../forward/Run",
                         "sequence == first + bodies.size()",
                         "sequence != 0"),
                 new PlantedMistake(
