@@ -7,6 +7,8 @@ import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.program.TableListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -47,33 +49,30 @@ final class ProgramEvents {
         for (Subscription each : subscriptions) {
             if (each.program().equals(program)
                     && each.listener() instanceof TableListener listener) {
-                listener.table()
-                        .ifPresent(
-                                table ->
-                                        addRows(
-                                                listener,
-                                                StoredTable.plainFamily(program, table),
-                                                draft));
+                listener.table().ifPresent(table -> addRows(listener, program, table, draft));
             }
         }
     }
 
-    private void addRows(TableListener listener, String family, Draft draft) {
+    private void addRows(TableListener listener, String program, String table, Draft draft) {
+        String family = StoredTable.plainFamily(program, table);
         Overlay written = draft.families().get(family);
         if (written != null && !written.values().isEmpty()) {
-            List<KvEntry> rows = new ArrayList<>(written.values().size());
-            written.values()
-                    .forEach(
-                            (key, row) ->
-                                    row.ifPresent(
-                                            value ->
-                                                    rows.add(
-                                                            new KvEntry(
-                                                                    StoredTable.keyOf(key),
-                                                                    value))));
+            List<KvEntry> rows = rowsOf(written);
             pending.add(
                     () -> listener.onRows(rows, key -> store.get(family, StoredTable.rowKey(key))));
         }
+    }
+
+    /** The rows that were put, without the deletions. */
+    private static List<KvEntry> rowsOf(Overlay written) {
+        List<KvEntry> rows = new ArrayList<>(written.values().size());
+        for (Map.Entry<Bytes, Optional<Bytes>> row : written.values().entrySet()) {
+            if (row.getValue().isPresent()) {
+                rows.add(new KvEntry(StoredTable.keyOf(row.getKey()), row.getValue().get()));
+            }
+        }
+        return rows;
     }
 
     /** Queues the events that one run of a program has emitted. */
