@@ -11,7 +11,7 @@ import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.Unit;
-import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.testkit.kv.ProgramWorkload;
 import io.quorate.testkit.kv.RandomProgram;
 import io.quorate.testkit.sim.Metric;

@@ -42,52 +42,64 @@ class RespWorldsTest {
 
     private static final List<PlantedMistake> IN_THE_PROGRAM =
             List.of(
-                    in(RESP + "data/Tree", "a merged page keeps its old count")
+                    in(RESP + "program/data/Tree", "a merged page keeps its old count")
                             .was("parent.setCount(cell, left.total());")
                             .is(""),
-                    in(RESP + "data/Tree", "a merged page stays in the store")
+                    in(RESP + "program/data/Tree", "a merged page stays in the store")
                             .was("pages.delete(id, parent.child(cell + 1));")
                             .is(""),
-                    in(RESP + "data/Page", "a split inner page gives its parent a wrong bound")
+                    in(
+                                    RESP + "program/data/Page",
+                                    "a split inner page gives its parent a wrong bound")
                             .was("if (!isLeaf()) { return first; }")
                             .is("if (!isLeaf()) { return next.key(1); }"),
-                    in(RESP + "data/PageStore", "the pages of an expired key are not swept")
+                    in(RESP + "program/data/PageStore", "the pages of an expired key are not swept")
                             .was("schedule(deadline, tree, key(PAGE, tree, 0).concat(owner));")
                             .is(""),
                     in(
-                                    RESP + "data/PageStore",
+                                    RESP + "program/data/PageStore",
                                     "a key is swept at a deadline that it no longer has")
                             .was("rows.delete(key(SWEEP, deadline, tree));")
                             .is(""),
-                    in(RESP + "data/PageStore", "a flush sweeps the keys that are created after it")
+                    in(
+                                    RESP + "program/data/PageStore",
+                                    "a flush sweeps the keys that are created after it")
                             .was("rows.put(flushIdKey(table), encode(id));")
                             .is(""),
-                    in(RESP + "data/PageStore", "a sweep ends after its first step")
+                    in(RESP + "program/data/PageStore", "a sweep ends after its first step")
                             .was("key -> rows.put(sweep, key)")
                             .is("key -> rows.delete(sweep)"),
-                    in(RESP + "data/Database", "a write to a collection clears its deadline")
+                    in(
+                                    RESP + "program/data/Database",
+                                    "a write to a collection clears its deadline")
                             .was("root, old == null ? Keyspace.NEVER : old.deadline()")
                             .is("root, Keyspace.NEVER"),
-                    in(RESP + "data/Database", "a new list wakes no client")
+                    in(RESP + "program/data/Database", "a new list wakes no client")
                             .was("return type == Type.LIST ||")
                             .is("return"),
-                    in(RESP + "string/StringCommands", "GETDEL keeps the key")
+                    in(RESP + "program/string/StringCommands", "GETDEL keeps the key")
                             .was(
                                     "reply.bulk(db.value(request.get(1))); db.deleteAndAnnounce(request.get(1));")
                             .is("reply.bulk(db.value(request.get(1)));"),
-                    in(RESP + "hash/Hash", "a hash without fields keeps its key")
+                    in(RESP + "program/hash/Hash", "a hash without fields keeps its key")
                             .was("if (existed && tree.size() == 1) {")
                             .is("if (existed && tree.size() == 0) {"),
-                    in(RESP + "list/ListCommands", "LINSERT AFTER inserts before")
+                    in(RESP + "program/list/ListCommands", "LINSERT AFTER inserts before")
                             .was("list.insert(pivot + offset,")
                             .is("list.insert(pivot,"),
-                    in(RESP + "set/SetCommands", "an empty result of a set keeps the old target")
+                    in(
+                                    RESP + "program/set/SetCommands",
+                                    "an empty result of a set keeps the old target")
                             .was("db.replace(key, Type.SET, result);")
                             .is("if (!result.isEmpty()) { db.replace(key, Type.SET, result); }"),
-                    in(RESP + "zset/SortedSet", "a member keeps its old score beside the new one")
+                    in(
+                                    RESP + "program/zset/SortedSet",
+                                    "a member keeps its old score beside the new one")
                             .was("tree.remove(scoreKey(decode(old), member)); } addScoreCell(")
                             .is("} addScoreCell("),
-                    in(RESP + "stream/ConsumerGroup", "a claimed entry stays with its old consumer")
+                    in(
+                                    RESP + "program/stream/ConsumerGroup",
+                                    "a claimed entry stays with its old consumer")
                             .was("pendingOf(oldConsumer).remove(id);")
                             .is(""),
                     in(

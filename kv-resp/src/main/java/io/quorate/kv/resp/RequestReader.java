@@ -8,10 +8,9 @@ import io.quorate.kv.protocol.Overload;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Pipeline;
 import io.quorate.kv.resp.command.Client;
-import io.quorate.kv.resp.wire.ProtocolException;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RequestDecoder;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.wire.ProtocolException;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.quorate.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.data.Entry;
+import io.quorate.kv.resp.program.data.Entry;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

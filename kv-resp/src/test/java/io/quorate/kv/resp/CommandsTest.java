@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.resp.program.Unit;
-import io.quorate.kv.resp.wire.InlineRequest;
+import io.quorate.kv.resp.program.wire.InlineRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.quorate.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.wire.InlineRequest;
+import io.quorate.kv.resp.program.wire.InlineRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.quorate.simulation.resp;
 
-import io.quorate.kv.resp.data.Event;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.data.Event;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.quorate.simulation.resp;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.quorate.simulation.resp;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.SimulatedFrontEnd;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.wire.Text;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.List;

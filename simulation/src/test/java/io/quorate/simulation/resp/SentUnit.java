@@ -1,13 +1,13 @@
 package io.quorate.simulation.resp;
 
 import io.quorate.kv.resp.blocking.BlockingRequest;
-import io.quorate.kv.resp.data.Access;
-import io.quorate.kv.resp.data.DataCommand;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.data.DataCommand;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,10 +2,10 @@ package io.quorate.kv.resp.batch;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.kv.protocol.batch.BatchedWrite;
-import io.quorate.kv.resp.data.Access;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.UnitResult;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.v1.ProgramCall;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

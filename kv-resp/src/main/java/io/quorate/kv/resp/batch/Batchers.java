@@ -5,7 +5,7 @@ import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.protocol.batch.ProgramCalls;
-import io.quorate.kv.resp.data.Access;
+import io.quorate.kv.resp.program.data.Access;
 import java.util.function.BiFunction;
 
 /**

@@ -1,12 +1,12 @@
 package io.quorate.kv.resp.batch;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.data.Access;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.RespError;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.RespError;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

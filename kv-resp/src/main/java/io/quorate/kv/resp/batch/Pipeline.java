@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.batch;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.data.Access;
+import io.quorate.kv.resp.program.data.Access;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Predicate;

@@ -1,9 +1,9 @@
 package io.quorate.kv.resp.blocking;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.quorate.kv.resp.blocking;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.quorate.kv.resp.blocking;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.stream.StreamRead;
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.stream.StreamRead;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

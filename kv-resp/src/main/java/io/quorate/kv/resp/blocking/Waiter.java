@@ -2,9 +2,9 @@ package io.quorate.kv.resp.blocking;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.batch.DetachedJobs;
-import io.quorate.kv.resp.data.Databases;
 import io.quorate.kv.resp.program.Unit;
-import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.wire.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;

@@ -1,6 +1,6 @@
 package io.quorate.kv.resp.command;
 
-import io.quorate.kv.resp.wire.Reply;
+import io.quorate.kv.resp.program.wire.Reply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

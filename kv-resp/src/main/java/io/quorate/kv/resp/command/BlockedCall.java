@@ -5,8 +5,8 @@ import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.blocking.BlockingRequest;
 import io.quorate.kv.resp.blocking.Waiter;
 import io.quorate.kv.resp.blocking.Waiters;
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.concurrent.RejectedExecutionException;
 
 /** The connection's side of a blocking request, which the node's {@link Waiters} run. */

@@ -2,10 +2,10 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.batch.Job;
-import io.quorate.kv.resp.data.Access;
-import io.quorate.kv.resp.wire.Command;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.wire.Command;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;

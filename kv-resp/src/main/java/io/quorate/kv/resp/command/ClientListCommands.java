@@ -5,10 +5,10 @@ import static io.quorate.kv.resp.command.LocalCommand.local;
 
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.batch.Job;
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

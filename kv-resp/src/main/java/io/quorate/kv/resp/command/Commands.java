@@ -1,11 +1,11 @@
 package io.quorate.kv.resp.command;
 
 import io.quorate.kv.resp.blocking.BlockingRequest;
-import io.quorate.kv.resp.data.DataCommand;
 import io.quorate.kv.resp.program.RespProgram;
-import io.quorate.kv.resp.wire.CommandTable;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.data.DataCommand;
+import io.quorate.kv.resp.program.wire.CommandTable;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

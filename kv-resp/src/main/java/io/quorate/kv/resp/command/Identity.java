@@ -8,7 +8,7 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

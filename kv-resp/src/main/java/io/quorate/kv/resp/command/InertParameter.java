@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.command;
 
-import io.quorate.kv.resp.setting.SettingCommands;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.setting.SettingCommands;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;

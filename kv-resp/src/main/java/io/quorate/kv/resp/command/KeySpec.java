@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.command;
 
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

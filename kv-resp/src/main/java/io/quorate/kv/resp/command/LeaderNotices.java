@@ -1,8 +1,8 @@
 package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.wire.Text;
 import io.quorate.kv.resp.subscriber.SubscriptionKind;
-import io.quorate.kv.resp.wire.Text;
 import org.jspecify.annotations.Nullable;
 
 /**

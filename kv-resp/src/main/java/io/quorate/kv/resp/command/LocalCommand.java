@@ -2,9 +2,9 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvRole;
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.Optional;
 
 /** A command that this node answers by itself, without the program. */

@@ -2,8 +2,8 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.batch.Job;
-import io.quorate.kv.resp.data.Access;
-import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.wire.Request;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;

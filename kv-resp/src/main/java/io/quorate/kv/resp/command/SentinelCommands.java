@@ -2,8 +2,8 @@ package io.quorate.kv.resp.command;
 
 import static io.quorate.kv.resp.command.LocalCommand.local;
 
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

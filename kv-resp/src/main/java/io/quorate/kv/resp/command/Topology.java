@@ -2,7 +2,7 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.ServingState;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.util.List;

@@ -5,10 +5,10 @@ import static io.quorate.kv.resp.command.LocalCommand.local;
 
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.command.ClientCommand.Control;
-import io.quorate.kv.resp.data.Access;
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.List;
 
 /** MULTI, EXEC and WATCH. */

@@ -1,6 +1,6 @@
 package io.quorate.kv.resp.event;
 
-import io.quorate.kv.resp.data.Event;
+import io.quorate.kv.resp.program.data.Event;
 
 /** Handles the program's events on one event loop, in the order of the log. */
 public interface EventConsumer {

@@ -2,7 +2,7 @@ package io.quorate.kv.resp.event;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.ProgramListener;
-import io.quorate.kv.resp.data.Event;
+import io.quorate.kv.resp.program.data.Event;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;

@@ -1,9 +1,9 @@
 package io.quorate.kv.resp.migrate;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.data.Type;
-import io.quorate.kv.resp.dump.Footer;
-import io.quorate.kv.resp.dump.ValueReader;
+import io.quorate.kv.resp.program.data.Type;
+import io.quorate.kv.resp.program.dump.Footer;
+import io.quorate.kv.resp.program.dump.ValueReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

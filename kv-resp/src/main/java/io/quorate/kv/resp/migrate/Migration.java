@@ -4,7 +4,7 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.migration.MigrationException;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationTarget;
-import io.quorate.kv.resp.data.Databases;
+import io.quorate.kv.resp.program.data.Databases;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

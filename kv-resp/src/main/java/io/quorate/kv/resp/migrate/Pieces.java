@@ -1,13 +1,13 @@
 package io.quorate.kv.resp.migrate;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.data.Type;
-import io.quorate.kv.resp.dump.ValueReader;
-import io.quorate.kv.resp.dump.ValueVisitor;
-import io.quorate.kv.resp.wire.Doubles;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
-import io.quorate.kv.resp.zset.Scored;
+import io.quorate.kv.resp.program.data.Type;
+import io.quorate.kv.resp.program.dump.ValueReader;
+import io.quorate.kv.resp.program.dump.ValueVisitor;
+import io.quorate.kv.resp.program.wire.Doubles;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
+import io.quorate.kv.resp.program.zset.Scored;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quorate.kv.resp.migrate;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.dump.Footer;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.dump.Footer;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

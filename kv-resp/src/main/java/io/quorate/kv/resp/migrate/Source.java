@@ -2,8 +2,8 @@ package io.quorate.kv.resp.migrate;
 
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.KvTls;
-import io.quorate.kv.resp.wire.Reply;
-import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.migrate;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.wire.Text;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

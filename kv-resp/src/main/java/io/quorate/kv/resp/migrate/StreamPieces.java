@@ -1,13 +1,13 @@
 package io.quorate.kv.resp.migrate;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.dump.ValueVisitor;
-import io.quorate.kv.resp.stream.StreamContents;
-import io.quorate.kv.resp.stream.StreamContents.Group;
-import io.quorate.kv.resp.stream.StreamContents.Item;
-import io.quorate.kv.resp.stream.StreamContents.Pending;
-import io.quorate.kv.resp.stream.StreamId;
-import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.program.dump.ValueVisitor;
+import io.quorate.kv.resp.program.stream.StreamContents;
+import io.quorate.kv.resp.program.stream.StreamContents.Group;
+import io.quorate.kv.resp.program.stream.StreamContents.Item;
+import io.quorate.kv.resp.program.stream.StreamContents.Pending;
+import io.quorate.kv.resp.program.stream.StreamId;
+import io.quorate.kv.resp.program.wire.Request;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

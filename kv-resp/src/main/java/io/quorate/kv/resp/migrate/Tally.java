@@ -3,7 +3,7 @@ package io.quorate.kv.resp.migrate;
 import io.quorate.api.Bytes;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationTarget;
-import io.quorate.kv.resp.data.Databases;
+import io.quorate.kv.resp.program.data.Databases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.kv.resp.migrate;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quorate.kv.resp.program;
 
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.ProgramContext;
-import io.quorate.kv.resp.data.Budget;
+import io.quorate.kv.resp.program.data.Budget;
 
 /**
  * The work limit of a call in {@link RespVersion#V1}. All {@link Unit}s of the call share it. It

@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.data.Databases;
+import io.quorate.kv.resp.program.data.Databases;
 import java.util.ArrayList;
 import java.util.List;
 

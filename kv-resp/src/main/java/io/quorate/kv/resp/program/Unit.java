@@ -1,8 +1,8 @@
 package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.data.Databases;
-import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.wire.Request;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

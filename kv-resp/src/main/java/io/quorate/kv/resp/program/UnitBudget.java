@@ -3,7 +3,7 @@ package io.quorate.kv.resp.program;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Work;
-import io.quorate.kv.resp.data.Budget;
+import io.quorate.kv.resp.program.data.Budget;
 
 /**
  * The budget since {@link RespVersion#V2}: the limits apply separately to each {@link Unit} (a

@@ -1,8 +1,8 @@
 package io.quorate.kv.resp.subscriber;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.wire.Glob;
-import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.program.wire.Glob;
+import io.quorate.kv.resp.program.wire.RespError;
 
 /**
  * Matches channels against glob patterns on an event loop. The work is bounded, since a match can

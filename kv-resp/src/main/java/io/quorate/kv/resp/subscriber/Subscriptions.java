@@ -2,9 +2,9 @@ package io.quorate.kv.resp.subscriber;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.BufferLimit;
-import io.quorate.kv.resp.data.Event;
 import io.quorate.kv.resp.event.EventConsumer;
-import io.quorate.kv.resp.wire.Reply;
+import io.quorate.kv.resp.program.data.Event;
+import io.quorate.kv.resp.program.wire.Reply;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -3,8 +3,8 @@ package io.quorate.kv.resp.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.data.Event;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.data.Event;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.DecodingClient;
-import io.quorate.kv.resp.dump.Footer;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.dump.Footer;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

@@ -8,7 +8,7 @@ import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationTarget;
 import io.quorate.kv.resp.DecodingClient;
 import io.quorate.kv.resp.TestFrontEnd;
-import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,0 @@
-/**
- * DUMP and RESTORE, and the format of their payloads: one value as it is in an RDB file, the
- * version of that format, and a checksum.
- */
-@NullMarked
-package io.quorate.kv.resp.dump;
-
-import org.jspecify.annotations.NullMarked;

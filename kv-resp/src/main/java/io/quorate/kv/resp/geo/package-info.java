@@ -1,5 +1,0 @@
-/** The commands on positions on Earth, which are stored in sorted sets. */
-@NullMarked
-package io.quorate.kv.resp.geo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,230 @@
+package io.quorate.kv.resp.program.data;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.program.ProgramTable;
+import io.quorate.kv.resp.program.wire.CommandTable;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The numbered databases, during one program call.
+ *
+ * <p>The table {@code meta} has a record, with the key {@code d} plus the database's index, for
+ * each database that was flushed or swapped. The record holds the number of the database's table
+ * and the version of that change. The same table holds the removal markers of {@link Database}.
+ */
+public final class Databases {
+
+    public static final int COUNT = 16;
+
+    /** The first version of the program with collections and events. */
+    public static final int TYPED_VERSION = 3;
+
+    private static final String TABLE_PREFIX = "db";
+    private static final long TRIM_STEPS = 1 << 22;
+
+    private final ProgramContext context;
+    private final Budget budget;
+    private final Random random;
+    private final int version;
+    private final CommandTable<DataCommand> commands;
+    private final ProgramTable meta;
+    private final PageStore pageStore;
+    private final PageCache pages;
+    private final KeyspaceEvents events;
+    private final Map<Integer, CachedTable> tables = new TreeMap<>();
+    private final @Nullable Database[] opened = new Database[COUNT];
+    private long trimmedAtStep;
+
+    /** Opens the databases for one version of the program, with the commands of that version. */
+    public Databases(
+            ProgramContext context,
+            Budget budget,
+            Random random,
+            int version,
+            CommandTable<DataCommand> commands) {
+        this.version = version;
+        this.commands = commands;
+        this.random = random;
+        this.context = context;
+        this.budget = budget;
+        this.trimmedAtStep = context.work().steps();
+        this.meta = context.table("meta");
+        this.pageStore = new PageStore(context);
+        this.pages = new PageCache(pageStore, budget);
+        this.events = new KeyspaceEvents(context, meta);
+    }
+
+    /**
+     * Deletes a bounded number of the pages of deleted collections. If more remain, it schedules
+     * another run with {@link ProgramContext#wakeAt}.
+     */
+    public static void sweep(ProgramContext context) {
+        new PageStore(context).sweep();
+    }
+
+    /** Runs one command in a database, and returns its reply or its error. */
+    public Bytes execute(int index, Request request, boolean resp3) {
+        Database database = get(index);
+        Reply reply = new Reply(resp3);
+        Bytes answer;
+        try {
+            commands.of(request).handler().run(database, request, reply);
+            answer = reply.bytes();
+        } catch (RespError e) {
+            answer = Reply.of(e);
+        }
+        for (Database each : opened) {
+            if (each != null) {
+                each.closeTrees();
+            }
+        }
+        return answer;
+    }
+
+    public CommandTable<DataCommand> commands() {
+        return commands;
+    }
+
+    /** The version of the RESP program that is executing this call. */
+    public int version() {
+        return version;
+    }
+
+    /** Whether the running version of the program has collections and events. */
+    public boolean isTyped() {
+        return version >= TYPED_VERSION;
+    }
+
+    public KeyspaceEvents events() {
+        return events;
+    }
+
+    /**
+     * Publishes an {@code expired} event for each key that has expired in a table, and wakes the
+     * clients that block on it. Only XREADGROUP needs that wake-up, but the type of an expired key
+     * is not known here.
+     */
+    public void announceExpired(String table, List<Bytes> storageKeys) {
+        for (int index = 0; index < COUNT; index++) {
+            Database database = get(index);
+            if (table.equals(TABLE_PREFIX + database.tableNumber())) {
+                for (Bytes storageKey : storageKeys) {
+                    database.announce(EventClass.EXPIRED, "expired", Entry.keyIn(storageKey));
+                    database.signalReady(Entry.keyIn(storageKey));
+                }
+                return;
+            }
+        }
+    }
+
+    PageStore pageStore() {
+        return pageStore;
+    }
+
+    PageCache pages() {
+        return pages;
+    }
+
+    /** Validates a database index that a client has sent. */
+    public static int index(long number) {
+        if (number < 0 || number >= COUNT) {
+            throw new RespError("ERR DB index is out of range");
+        }
+        return (int) number;
+    }
+
+    public ProgramContext context() {
+        return context;
+    }
+
+    public Budget budget() {
+        return budget;
+    }
+
+    public Random random() {
+        return random;
+    }
+
+    public ProgramTable meta() {
+        return meta;
+    }
+
+    CachedTable table(int number) {
+        return tables.computeIfAbsent(
+                number, absent -> new CachedTable(context.table(TABLE_PREFIX + number)));
+    }
+
+    /** Writes back the cached changes, at the end of the program call. */
+    public void writeBack() {
+        tables.values().forEach(CachedTable::writeBack);
+        pages.writeBack();
+    }
+
+    /**
+     * Writes back and empties the key caches if much work was done since the last time. A script
+     * calls this between its commands, since it can access far more keys than its request names.
+     */
+    public void trimCaches() {
+        if (context.work().steps() - trimmedAtStep > TRIM_STEPS) {
+            writeBack();
+            tables.clear();
+            Arrays.fill(opened, null);
+            trimmedAtStep = context.work().steps();
+        }
+    }
+
+    public Database get(int index) {
+        Database database = opened[index];
+        if (database == null) {
+            database =
+                    meta.get(metaKey(index))
+                            .map(item -> item.value().asByteBuffer())
+                            .map(in -> new Database(this, index, in.get(), in.getLong()))
+                            .orElseGet(() -> new Database(this, index, index, 0));
+            opened[index] = database;
+        }
+        return database;
+    }
+
+    public void flush(int index) {
+        Database database = get(index);
+        if (database.size() > 0) {
+            database.clear();
+            assign(index, database.tableNumber());
+        }
+    }
+
+    public void swap(int first, int second) {
+        Database one = get(first);
+        Database other = get(second);
+        if (first != second && one.size() + other.size() > 0) {
+            assign(first, other.tableNumber());
+            assign(second, one.tableNumber());
+        }
+    }
+
+    private void assign(int index, int table) {
+        meta.put(
+                metaKey(index),
+                Bytes.wrap(
+                        ByteBuffer.allocate(1 + Long.BYTES)
+                                .put((byte) table)
+                                .putLong(context.version())
+                                .array()));
+        opened[index] = null;
+    }
+
+    private static Bytes metaKey(int index) {
+        return Bytes.wrap(new byte[] {'d', (byte) index});
+    }
+}

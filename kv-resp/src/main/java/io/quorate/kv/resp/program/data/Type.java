@@ -1,0 +1,36 @@
+package io.quorate.kv.resp.program.data;
+
+import java.util.List;
+import java.util.Locale;
+
+/** The type of a key's value. */
+public enum Type {
+    STRING(1),
+    LIST(2),
+    SET(3),
+    ZSET(4),
+    HASH(5),
+    STREAM(6);
+
+    private static final List<Type> ALL = List.of(values());
+
+    private final byte code;
+
+    Type(int code) {
+        this.code = (byte) code;
+    }
+
+    /** The byte that stands for this type in the store. */
+    byte code() {
+        return code;
+    }
+
+    static Type ofCode(byte code) {
+        return ALL.get(code - 1);
+    }
+
+    /** The type's name in TYPE and SCAN. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

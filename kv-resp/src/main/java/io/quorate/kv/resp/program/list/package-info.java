@@ -1,0 +1,5 @@
+/** The commands on lists. */
+@NullMarked
+package io.quorate.kv.resp.program.list;
+
+import org.jspecify.annotations.NullMarked;

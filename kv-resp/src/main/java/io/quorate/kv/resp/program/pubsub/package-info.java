@@ -1,0 +1,5 @@
+/** The commands on channels. */
+@NullMarked
+package io.quorate.kv.resp.program.pubsub;
+
+import org.jspecify.annotations.NullMarked;

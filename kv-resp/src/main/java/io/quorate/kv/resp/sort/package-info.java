@@ -1,5 +1,0 @@
-/** SORT and SORT_RO, on lists, sets and sorted sets. */
-@NullMarked
-package io.quorate.kv.resp.sort;
-
-import org.jspecify.annotations.NullMarked;
