@@ -40,11 +40,22 @@ class DeterminismTest {
                 .isEqualTo("1.234511");
     }
 
+    @Test
+    void aFixAppliesOnlyIfTheHostNamesIt() {
+        String power = "return tostring(10^-5 == 0.00001 and math.pow(10, -5) == 0.00001)";
+        String json = "return cjson.encode({[1700000000000] = 1})";
+
+        assertThat(new Runs().run(power)).isEqualTo("true");
+        assertThat(new Runs().withoutFixes().run(power)).isEqualTo("false");
+        assertThat(new Runs().run(json)).isEqualTo("{\"1700000000000\":1}");
+        assertThat(new Runs().withoutFixes().run(json)).endsWith("excessively sparse array");
+    }
+
     /** A replica stops a script at a step, so a released version must keep its charges. */
     @Test
     void chargesStayAsTheyAre() {
         String driver = Runs.resource("driver.lua");
-        Runs runs = new Runs();
+        Runs runs = new Runs().withoutFixes();
         long steps = 0;
         for (Case recorded : Case.all()) {
             runs.run(driver, recorded.text());

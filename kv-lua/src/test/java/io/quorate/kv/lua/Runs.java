@@ -9,11 +9,14 @@ import io.quorate.kv.lua.value.Budget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.Values;
+import io.quorate.kv.lua.vm.LuaFix;
 import io.quorate.kv.lua.vm.Machine;
 import io.quorate.kv.lua.vm.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** Runs Lua texts for tests. */
 final class Runs {
@@ -31,6 +34,7 @@ final class Runs {
 
     private final long stepsMax;
     private final long bytesMax;
+    private Set<LuaFix> fixes = EnumSet.allOf(LuaFix.class);
     private long steps;
 
     Runs() {
@@ -42,6 +46,11 @@ final class Runs {
         this.bytesMax = bytesMax;
     }
 
+    Runs withoutFixes() {
+        fixes = Set.of();
+        return this;
+    }
+
     /** The steps of the last run. */
     long steps() {
         return steps;
@@ -51,7 +60,7 @@ final class Runs {
     String run(String text, String... arguments) {
         steps = 0;
         Budget budget = new Budget(this::charge, bytesMax);
-        Machine machine = StandardLibraries.start(GLOBALS, budget, () -> 1);
+        Machine machine = StandardLibraries.start(GLOBALS, budget, () -> 1, fixes);
         LuaTable argv = new LuaTable(budget);
         for (int i = 0; i < arguments.length; i++) {
             argv.put(i + 1, arguments[i], budget);

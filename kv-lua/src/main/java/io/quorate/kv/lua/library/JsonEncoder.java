@@ -8,6 +8,8 @@ import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.NumberFormat;
 import io.quorate.kv.lua.value.Values;
+import io.quorate.kv.lua.vm.LuaFix;
+import io.quorate.kv.lua.vm.Machine;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HexFormat;
@@ -39,9 +41,14 @@ final class JsonEncoder {
     private final Budget budget;
     private final Buffer out;
 
-    JsonEncoder(JsonSettings settings, Budget budget) {
+    /** A table with a larger key is an object. */
+    private final double indexMax;
+
+    JsonEncoder(JsonSettings settings, Machine machine) {
         this.settings = settings;
-        this.budget = budget;
+        this.budget = machine.budget();
+        this.indexMax =
+                machine.has(LuaFix.JSON_LARGE_KEYS) ? Integer.MAX_VALUE : Double.POSITIVE_INFINITY;
         this.out = new Buffer(budget);
     }
 
@@ -92,7 +99,10 @@ final class JsonEncoder {
         for (int at = table.nextPosition(0, budget);
                 at >= 0;
                 at = table.nextPosition(at + 1, budget)) {
-            if (!(table.keyAt(at) instanceof Double key) || key < 1 || key != Math.floor(key)) {
+            if (!(table.keyAt(at) instanceof Double key)
+                    || key < 1
+                    || key > indexMax
+                    || key != Math.floor(key)) {
                 return 0;
             }
             largest = Math.max(largest, key.intValue());

@@ -59,7 +59,7 @@ final class JsonLibrary {
 
     private static Object encode(JsonSettings settings, Call call) {
         checkOneArgument(call);
-        return new JsonEncoder(settings, call.budget()).encode(call.get(1));
+        return new JsonEncoder(settings, call.machine()).encode(call.get(1));
     }
 
     private static Object decode(JsonSettings settings, Call call) {

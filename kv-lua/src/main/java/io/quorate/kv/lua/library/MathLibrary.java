@@ -5,7 +5,9 @@ import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.Builtin;
 import io.quorate.kv.lua.vm.Call;
+import io.quorate.kv.lua.vm.LuaFix;
 import io.quorate.kv.lua.vm.Operators;
+import io.quorate.kv.lua.vm.RoundedMath;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 
@@ -31,8 +33,8 @@ final class MathLibrary {
                 .function("atan", unary(StrictMath::atan))
                 .function("cos", unary(StrictMath::cos))
                 .function("cosh", unary(StrictMath::cosh))
-                .function("exp", unary(StrictMath::exp))
-                .function("log", unary(StrictMath::log))
+                .function("exp", rounded(unary(RoundedMath::exp), unary(StrictMath::exp)))
+                .function("log", rounded(unary(RoundedMath::log), unary(StrictMath::log)))
                 .function("log10", unary(StrictMath::log10))
                 .function("sin", unary(StrictMath::sin))
                 .function("sinh", unary(StrictMath::sinh))
@@ -40,7 +42,7 @@ final class MathLibrary {
                 .function("tan", unary(StrictMath::tan))
                 .function("tanh", unary(StrictMath::tanh))
                 .function("atan2", binary(StrictMath::atan2))
-                .function("pow", binary(Operators::power))
+                .function("pow", rounded(binary(RoundedMath::pow), binary(Operators::power)))
                 .function("fmod", MathLibrary::remainder)
                 .function("mod", MathLibrary::remainder)
                 .function("frexp", call -> mantissaAndExponent(call.number(1)))
@@ -51,6 +53,14 @@ final class MathLibrary {
                 .function("random", MathLibrary::random)
                 .function("randomseed", MathLibrary::seed)
                 .build();
+    }
+
+    private static Builtin.Body rounded(Builtin.Body withFix, Builtin.Body withoutFix) {
+        return call -> {
+            boolean hasFix = call.machine().has(LuaFix.ROUNDED_POWERS);
+            call.budget().step(hasFix ? RoundedMath.STEPS : 0);
+            return (hasFix ? withFix : withoutFix).run(call);
+        };
     }
 
     private static Builtin.Body unary(DoubleUnaryOperator function) {

@@ -2,7 +2,9 @@ package io.quorate.kv.lua.library;
 
 import io.quorate.kv.lua.value.Budget;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.vm.LuaFix;
 import io.quorate.kv.lua.vm.Machine;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** Assembles the standard libraries, and creates machines that use them. */
@@ -33,8 +35,9 @@ public final class StandardLibraries {
      * @param globals a table that was built from {@link #globals}
      * @param seed supplies the seed if the script calls {@code math.random} without having set one
      */
-    public static Machine start(LuaTable globals, Budget budget, LongSupplier seed) {
-        Machine machine = new Machine(globals, STRING_METATABLE, budget);
+    public static Machine start(
+            LuaTable globals, Budget budget, LongSupplier seed, Set<LuaFix> fixes) {
+        Machine machine = new Machine(globals, STRING_METATABLE, budget, fixes);
         machine.attach(RandomNumbers.class, new RandomNumbers(seed));
         machine.attach(JsonSettings.class, new JsonSettings());
         return machine;

@@ -13,11 +13,13 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** One run of a script: its globals, its coroutines and its budget. Not thread-safe. */
 public final class Machine {
 
     private final Budget budget;
+    private final Set<LuaFix> fixes;
     private final LuaTable globals;
     private final Operators operators;
     private final Interpreter interpreter;
@@ -32,8 +34,9 @@ public final class Machine {
     /**
      * @param globals a shared table, of which this run gets a copy with {@code _G} bound to it
      */
-    public Machine(LuaTable globals, LuaTable stringMetatable, Budget budget) {
+    public Machine(LuaTable globals, LuaTable stringMetatable, Budget budget, Set<LuaFix> fixes) {
         this.budget = budget;
+        this.fixes = fixes;
         this.globals = globals.copyForRun(budget);
         this.globals.bind("_G", this.globals);
         this.operators = new Operators(this, stringMetatable);
@@ -49,6 +52,10 @@ public final class Machine {
 
     public Budget budget() {
         return budget;
+    }
+
+    public boolean has(LuaFix fix) {
+        return fixes.contains(fix);
     }
 
     public LuaTable globals() {

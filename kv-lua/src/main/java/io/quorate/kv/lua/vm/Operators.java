@@ -89,6 +89,10 @@ public final class Operators {
         Double a = Values.asNumber(left, budget);
         Double b = Values.asNumber(right, budget);
         if (a != null && b != null) {
+            if (op == Op.POWER && machine.has(LuaFix.ROUNDED_POWERS)) {
+                budget.step(RoundedMath.STEPS);
+                return RoundedMath.pow(a, b);
+            }
             budget.step(op == Op.POWER ? POWER_STEPS : 0);
             return compute(op, a, b);
         }

@@ -5,6 +5,7 @@ import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.program.data.Budget;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.data.Fix;
 import io.quorate.kv.resp.program.dump.DumpCommands;
 import io.quorate.kv.resp.program.geo.GeoCommands;
 import io.quorate.kv.resp.program.hash.HashCommands;
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
 /**
  * The versions of {@link RespProgram}, the oldest first. The log records the version of each call,
  * and a replay must give the same results. So a released version never changes: not its commands,
- * their replies, their stored data or the work that they are charged.
+ * their replies, their stored data or the work that they are charged. A correction is a {@link Fix}
+ * of a later version.
  *
  * <p>A version has the commands of the one before it, and those that it lists. A listed command
  * replaces an earlier one of the same name. Until all members of the cluster support a version,
@@ -107,7 +109,10 @@ enum RespVersion {
                     .flatMap(List::stream)
                     .toList();
         }
-    };
+    },
+
+    /** The fixes of release 0.4.0. */
+    V4;
 
     static RespVersion newest() {
         return values()[values().length - 1];

@@ -105,6 +105,10 @@ public final class Databases {
         return version >= TYPED_VERSION;
     }
 
+    public boolean has(Fix fix) {
+        return version >= fix.firstVersion();
+    }
+
     public KeyspaceEvents events() {
         return events;
     }

@@ -11,6 +11,7 @@ import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.Machine;
 import io.quorate.kv.lua.vm.Outcome;
 import io.quorate.kv.resp.program.data.Database;
+import io.quorate.kv.resp.program.data.Fix;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
@@ -55,7 +56,10 @@ final class ScriptRun {
         try {
             Machine machine =
                     StandardLibraries.start(
-                            ScriptGlobals.TABLE, budget, db.all().random()::nextLong);
+                            ScriptGlobals.TABLE,
+                            budget,
+                            db.all().random()::nextLong,
+                            Fix.ofLua(db.all().version()));
             machine.attach(ScriptClient.class, client);
             machine.globals().bind("KEYS", list(arguments.subList(0, keys)));
             machine.globals().bind("ARGV", list(arguments.subList(keys, arguments.size())));

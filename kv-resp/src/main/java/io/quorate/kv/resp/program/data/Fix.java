@@ -1,0 +1,51 @@
+package io.quorate.kv.resp.program.data;
+
+import io.quorate.kv.lua.vm.LuaFix;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A named change of what an existing command stores, answers or is charged. All versions of the
+ * program share their code, so the code asks {@link Databases#has} and keeps the former behaviour
+ * otherwise. A fix begins with a version, and so only once every member has it.
+ *
+ * <p>A new fix belongs to a version that is not released yet. {@code docs/RESP.md} lists them all.
+ */
+public enum Fix {
+    /** See {@link LuaFix#JSON_LARGE_KEYS}. */
+    JSON_LARGE_KEYS(4, LuaFix.JSON_LARGE_KEYS),
+
+    /** See {@link LuaFix#ROUNDED_POWERS}. */
+    ROUNDED_POWERS(4, LuaFix.ROUNDED_POWERS);
+
+    private static final List<Fix> ALL = List.of(values());
+
+    private final int firstVersion;
+    private final @Nullable LuaFix ofLua;
+
+    Fix(int firstVersion) {
+        this(firstVersion, null);
+    }
+
+    Fix(int firstVersion, @Nullable LuaFix ofLua) {
+        this.firstVersion = firstVersion;
+        this.ofLua = ofLua;
+    }
+
+    public int firstVersion() {
+        return firstVersion;
+    }
+
+    /** The fixes of the interpreter that a version of the program has. */
+    public static Set<LuaFix> ofLua(int version) {
+        Set<LuaFix> fixes = EnumSet.noneOf(LuaFix.class);
+        for (Fix fix : ALL) {
+            if (fix.ofLua != null && version >= fix.firstVersion) {
+                fixes.add(fix.ofLua);
+            }
+        }
+        return fixes;
+    }
+}
