@@ -90,6 +90,11 @@ final class Batch {
         bytes[size++] = (byte) rest;
     }
 
+    /** The size of the encoded batch. */
+    int size() {
+        return size;
+    }
+
     /** The encoded batch, as RocksDB reads it. */
     byte[] encode() {
         ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(COUNT_AT, count);

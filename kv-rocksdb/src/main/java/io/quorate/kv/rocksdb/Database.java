@@ -2,19 +2,13 @@ package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One database of a store, with its column families and open views. It is either the current one,
@@ -25,14 +19,15 @@ import org.slf4j.LoggerFactory;
  */
 final class Database {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Database.class);
+    /** Each creation of families adds one extra spare for every this many existing families. */
+    private static final int SPARE_PART = 8;
 
     private final NativeDatabase db;
 
     /** Detects lost writes; null unless the database uses RocksDB's write-ahead log. */
     private final @Nullable WriteTrail trail;
 
-    private final SpareFamilies spares;
+    private final FamilyPool pool;
 
     /**
      * The row cache. It is replaced by an empty cache when queries stop using this database, to
@@ -66,12 +61,6 @@ final class Database {
     /** No crash rolls the database back below this position. */
     private volatile long durablePosition;
 
-    /**
-     * The dropped column families that cannot be deleted from RocksDB yet, because a crash may undo
-     * the drop or a view still reads them. Each maps to the position of its drop.
-     */
-    private final Map<Family, Long> dropped = new LinkedHashMap<>();
-
     private boolean closed;
     private boolean retired;
     private Runnable whenClosed = () -> {};
@@ -85,7 +74,7 @@ final class Database {
         this.db = db;
         this.trail = trail;
         this.cache = cache;
-        this.spares = new SpareFamilies(db, families.values());
+        this.pool = new FamilyPool(db, families.values());
         this.families = families;
         this.position = position;
         this.acceptedPosition = position;
@@ -138,8 +127,8 @@ final class Database {
         return cache;
     }
 
-    SpareFamilies spareFamilies() {
-        return spares;
+    FamilyPool pool() {
+        return pool;
     }
 
     NativeDatabase rocks() {
@@ -155,20 +144,12 @@ final class Database {
     }
 
     /**
-     * Creates a column family in RocksDB. It is not part of the store until the {@link Catalog}
-     * lists it.
-     */
-    Family newFamily(String name) throws IOException {
-        reserveFamilies(1);
-        return spares.take(name);
-    }
-
-    /**
      * Creates spare column families in advance, so that {@code count} families can be added to the
-     * store without another call to RocksDB.
+     * store without another call to RocksDB. The caller holds the lock that fixes the families.
      */
     void reserveFamilies(int count) throws IOException {
-        if (spares.size() < count) {
+        int missing = count - pool.spares();
+        if (missing > 0) {
             requireWritable();
             if (trail == null && !db.hasSpaceForFamilies()) {
                 throw new StoreFullException(
@@ -177,8 +158,13 @@ final class Database {
                                 + " has too little free space for another column family",
                         null);
             }
-            spares.create(count - spares.size(), families.size());
+            pool.create(missing + families.size() / SPARE_PART);
         }
+    }
+
+    /** Whether writes go to RocksDB, and not to the backlog. */
+    boolean isWritable() {
+        return readOnlyCause == null && backlog == null;
     }
 
     private void requireWritable() throws StoreFullException {
@@ -211,17 +197,17 @@ final class Database {
             db.writeDurably(change.batch());
             trail.written(change.position());
             applied(change);
-            flushed(position);
+            durablePosition = position;
         }
         acceptedPosition = position;
     }
 
     private void applied(PendingWrite change) {
-        spares.keepTaken();
+
         cache.endWrite(change.rows());
         families = change.families();
         position = change.position();
-        change.dropped().forEach(family -> dropped.put(family, position));
+        pool.written(change);
     }
 
     /** Adds a write to the backlog. No query may run during this call. */
@@ -273,8 +259,8 @@ final class Database {
     }
 
     /**
-     * Makes the writes up to a position durable. No column family may be created or dropped during
-     * this; other writes may continue.
+     * Makes the writes up to a position durable. The caller holds the lock that fixes the families;
+     * writes may continue.
      */
     void flushThrough(long needed) throws IOException {
         if (durablePosition >= needed) {
@@ -284,7 +270,17 @@ final class Database {
         if (covered < needed) {
             requireWritable();
         }
-        db.flush(handles());
+        db.flush(pool.toFlush(covered));
+        flushed(covered);
+    }
+
+    /**
+     * Flushes all that RocksDB has accepted, which also frees its write-ahead log. The caller holds
+     * the lock that fixes the families.
+     */
+    void flush() throws IOException {
+        long covered = acceptedPosition;
+        db.flushAtOnce(pool.toFlush(covered));
         flushed(covered);
     }
 
@@ -294,45 +290,26 @@ final class Database {
      */
     void beginFlush() throws IOException {
         if (durablePosition < position) {
-            db.beginFlush(handles());
+            db.beginFlush(pool.toFlush(acceptedPosition));
         }
-    }
-
-    private List<ColumnFamilyHandle> handles() {
-        List<ColumnFamilyHandle> all = new ArrayList<>();
-        all.add(db.system());
-        families.values().forEach(family -> all.add(family.handle()));
-        return all;
     }
 
     /**
-     * Records that the writes up to position {@code covered} are durable. The caller must ensure
-     * that no other thread drops a column family during this call.
+     * Records that the writes up to position {@code covered} are durable, and removes the families
+     * that they have dropped. The caller holds the lock that fixes the families.
      */
     void flushed(long covered) {
-        durablePosition = Math.max(durablePosition, covered);
-        removeDropped();
+        if (trail == null) {
+            durablePosition = Math.max(durablePosition, covered);
+        }
+        pool.removeDropped(covered, this::isViewed);
     }
 
-    /** Deletes families that are durably dropped and that no view reads. */
-    private void removeDropped() {
-        List<Family> unused =
-                dropped.entrySet().stream()
-                        .filter(
-                                drop ->
-                                        drop.getValue() <= durablePosition
-                                                && !isViewed(drop.getKey()))
-                        .map(Map.Entry::getKey)
-                        .toList();
-        unused.forEach(dropped::remove);
-        try {
-            db.dropFamilies(unused.stream().map(Family::handle).toList());
-        } catch (IOException e) {
-            LOG.warn(
-                    "column families {} leave files behind until a restart",
-                    unused.stream().map(Family::name).toList(),
-                    e);
-        }
+    /** The dropped families that a {@link #flush} would remove. */
+    List<Family> removableFamilies() {
+        return pool.droppedThrough(acceptedPosition).stream()
+                .filter(family -> !isViewed(family))
+                .toList();
     }
 
     private synchronized boolean isViewed(Family family) {

@@ -43,7 +43,7 @@ final class DatabaseOpening {
             requireOwnFamilies();
             Database database = Database.of(db, tuning, families, catalog.position());
             if (!writes || !db.hasSpaceForFamilies()) {
-                adoptEmptyFamilies(database.spareFamilies());
+                adoptEmptyFamilies(database.pool());
             }
             if (writes) {
                 // Drop the column families that the catalog does not list, unless they were kept as
@@ -89,7 +89,7 @@ final class DatabaseOpening {
      * replay from its log. The replay can then use the spares, even if the disk is too full for new
      * families.
      */
-    private void adoptEmptyFamilies(SpareFamilies spares) throws IOException {
+    private void adoptEmptyFamilies(FamilyPool spares) throws IOException {
         for (Map.Entry<String, ColumnFamilyHandle> family : db.found().entrySet()) {
             if (unclaimed.containsKey(family.getKey()) && db.isEmpty(family.getValue())) {
                 spares.adopt(Family.idOf(family.getKey()), family.getValue());

@@ -55,6 +55,10 @@ final class FamilySizes {
         return last.size;
     }
 
+    void forget(ColumnFamilyHandle family) {
+        known.remove(family.getID());
+    }
+
     private static StoreSize count(NativeDatabase db, ColumnFamilyHandle family, StoreSize estimate)
             throws IOException {
         long deadline = System.nanoTime() + NANOS_MAX;

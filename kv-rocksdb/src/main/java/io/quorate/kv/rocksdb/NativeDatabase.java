@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -199,6 +200,7 @@ final class NativeDatabase {
         try {
             db.dropColumnFamilies(families);
             families.forEach(family -> handles.remove(family.getID()));
+            families.forEach(sizes::forget);
             families.forEach(db::destroyColumnFamilyHandle);
         } catch (RocksDBException e) {
             throw failure("cannot drop a column family", e);
@@ -264,17 +266,22 @@ final class NativeDatabase {
      * it is given, so {@code all} must hold every family in use, including {@link #system}.
      */
     void flush(List<ColumnFamilyHandle> all) throws IOException {
-        try {
-            db.flush(closing ? options.lastFlush() : options.flush(), all);
-        } catch (RocksDBException e) {
-            throw failure("cannot be flushed", e);
-        }
+        flush(closing ? options.promptFlush() : options.flush(), all);
+    }
+
+    /** As {@link #flush}, but does not wait for compactions first, which may lack the space. */
+    void flushAtOnce(List<ColumnFamilyHandle> all) throws IOException {
+        flush(options.promptFlush(), all);
     }
 
     /** As {@link #flush}, but only switches to new memtables, and does not wait. */
     void beginFlush(List<ColumnFamilyHandle> all) throws IOException {
+        flush(options.backgroundFlush(), all);
+    }
+
+    private void flush(FlushOptions how, List<ColumnFamilyHandle> all) throws IOException {
         try {
-            db.flush(options.backgroundFlush(), all);
+            db.flush(how, all);
         } catch (RocksDBException e) {
             throw failure("cannot be flushed", e);
         }

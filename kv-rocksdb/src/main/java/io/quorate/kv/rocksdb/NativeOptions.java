@@ -44,9 +44,10 @@ final class NativeOptions implements AutoCloseable {
     private static final long SYNC_BYTES = 1 << 20;
 
     /**
-     * The size limit of RocksDB's manifest. It is small, since each checkpoint copies the manifest.
+     * The size from which RocksDB rewrites its manifest. It is small, since each checkpoint copies
+     * the manifest, and each start replays it.
      */
-    private static final long MANIFEST_BYTES_MAX = 16 << 20;
+    private static final long MANIFEST_BYTES_MAX = 1 << 20;
 
     /**
      * A file with this number of successive deletions is compacted soon, since reads have to skip
@@ -74,7 +75,7 @@ final class NativeOptions implements AutoCloseable {
     private final FlushOptions flush = new FlushOptions().setWaitForFlush(true);
     private final FlushOptions backgroundFlush =
             new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
-    private final FlushOptions lastFlush =
+    private final FlushOptions promptFlush =
             new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true);
 
     private static SstFileManager watchedSpace() {
@@ -186,16 +187,16 @@ final class NativeOptions implements AutoCloseable {
     }
 
     /**
-     * Options for the flush at closing. Like {@link #flush} it waits for completion, but it starts
-     * at once, even if that stalls writes.
+     * Options for a flush that cannot wait, as at closing. Like {@link #flush} it waits for
+     * completion, but it starts at once, even if that stalls writes.
      */
-    FlushOptions lastFlush() {
-        return lastFlush;
+    FlushOptions promptFlush() {
+        return promptFlush;
     }
 
     @Override
     public void close() {
-        lastFlush.close();
+        promptFlush.close();
         backgroundFlush.close();
         flush.close();
         nonBlockingWrite.close();

@@ -1,30 +1,39 @@
 package io.quorate.kv.rocksdb;
 
+import io.quorate.api.Bytes;
 import io.quorate.kv.ColumnFamilies;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.PositionedOperation;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Operations that are written atomically, and the column families that result from them. */
 final class PendingWrite {
 
+    /** Makes sure that the pool has a number of spare families. */
+    interface Reservation {
+        void reserve(int count) throws IOException;
+    }
+
     private final Database database;
+    private final Reservation reservation;
 
     /** The minimum number of rows for which sorting pays off. */
     private static final int SORTED_MIN = 16;
 
     /**
-     * Operations that create a column family take it from the {@link SpareFamilies}, a pool of
-     * empty ones. One write reserves at most this many in advance, since a rejected operation
-     * leaves its family unused.
+     * Operations that create a column family take it from the {@link FamilyPool}. One write
+     * reserves at most this many in advance, since a rejected operation leaves its family unused.
      */
     private static final int RESERVED_MAX = 16;
 
@@ -38,6 +47,10 @@ final class PendingWrite {
     private final List<Row> rows = new ArrayList<>();
     private final List<KvOutcome> outcomes = new ArrayList<>();
     private final List<Family> dropped = new ArrayList<>();
+    private final ArrayDeque<Family> emptied = new ArrayDeque<>();
+
+    /** The number of operations that create a family, from the current one on. */
+    private int creationsLeft;
 
     /** The size of the keys and values of {@link #rows}. */
     private long payload;
@@ -50,40 +63,23 @@ final class PendingWrite {
     /** The outcome that all successful operations at the current position share. */
     private KvOutcome.Done done = new KvOutcome.Done(0);
 
-    PendingWrite(Database database) {
+    PendingWrite(Database database, Reservation reservation) {
+        this.reservation = reservation;
         this.database = database;
         this.families = database.families();
         this.position = database.position();
     }
 
-    static boolean touchesFamilies(PositionedOperation positioned) {
-        KvOperation operation = positioned.operation();
-        return operation instanceof KvOperation.CreateColumnFamily
-                || operation instanceof KvOperation.DropColumnFamily;
-    }
-
     void addAll(List<PositionedOperation> operations) throws IOException {
-        boolean hasReserved = false;
         for (PositionedOperation positioned : operations) {
-            if (!hasReserved && positioned.operation() instanceof KvOperation.CreateColumnFamily) {
-                database.reserveFamilies(countNewFamilies(operations));
-                hasReserved = true;
-            }
-            add(positioned);
+            creationsLeft +=
+                    positioned.operation() instanceof KvOperation.CreateColumnFamily ? 1 : 0;
         }
-    }
-
-    private int countNewFamilies(List<PositionedOperation> operations) {
-        return (int)
-                operations.stream()
-                        .map(PositionedOperation::operation)
-                        .filter(KvOperation.CreateColumnFamily.class::isInstance)
-                        .filter(
-                                create ->
-                                        ColumnFamilies.problem(create, families.keySet()).isEmpty())
-                        .distinct()
-                        .limit(RESERVED_MAX)
-                        .count();
+        for (PositionedOperation positioned : operations) {
+            add(positioned);
+            creationsLeft -=
+                    positioned.operation() instanceof KvOperation.CreateColumnFamily ? 1 : 0;
+        }
     }
 
     private void add(PositionedOperation positioned) throws IOException {
@@ -141,13 +137,38 @@ final class PendingWrite {
             };
 
     private void createFamily(String name) throws IOException {
-        Family family = database.newFamily(name);
+        Family family = emptyFamily(name);
         Catalog.putFamily(batch, family);
         changeable().put(name, family);
     }
 
-    private void dropFamily(String name) {
-        dropped.add(existing(name));
+    private Family emptyFamily(String name) throws IOException {
+        Family reused = emptied.pollLast();
+        if (reused != null) {
+            return new Family(name, reused.id(), reused.handle());
+        }
+        if (database.pool().spares() == 0) {
+            reservation.reserve(Math.min(RESERVED_MAX, creationsLeft));
+        }
+        return database.pool().take(name);
+    }
+
+    /** Empties a small family for its next use, and leaves any other one to be removed. */
+    private void dropFamily(String name) throws IOException {
+        Family family = existing(name);
+        Optional<Set<Bytes>> keys =
+                database.pool().spares() + emptied.size() < FamilyPool.SPARES_MAX
+                        ? SmallFamily.keysOf(database.contents(), family, rows)
+                        : Optional.empty();
+        if (keys.isPresent()) {
+            for (Bytes key : keys.get()) {
+                rows.add(new Row(family.number(), key, null));
+                payload += key.size();
+            }
+            emptied.add(family);
+        } else {
+            dropped.add(family);
+        }
         Catalog.deleteFamily(batch, name);
         changeable().remove(name);
     }
@@ -223,7 +244,20 @@ final class PendingWrite {
         return families;
     }
 
-    /** The dropped column families, which can be deleted once this write is durable. */
+    /** Whether this write creates or drops a column family. */
+    boolean changesFamilies() {
+        return familiesChanged;
+    }
+
+    /** The families of dropped column families that this write has emptied, and not used again. */
+    Collection<Family> emptied() {
+        return emptied;
+    }
+
+    /**
+     * The families of the other dropped column families, which can be deleted once this write is
+     * durable.
+     */
     List<Family> dropped() {
         return dropped;
     }

@@ -71,8 +71,9 @@ final class PinnedView implements KvContents, HeldState {
         return position;
     }
 
+    /** Whether this view reads the RocksDB family, under whatever name. */
     boolean holds(Family family) {
-        return families.contains(family);
+        return families.stream().anyMatch(held -> held.id() == family.id());
     }
 
     /** Closes the view, and interrupts a running read if the view is abortable. */

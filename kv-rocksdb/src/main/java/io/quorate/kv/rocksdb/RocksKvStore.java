@@ -43,6 +43,7 @@ final class RocksKvStore implements KvStore {
     private final Writes writes;
     private final Reopening reopening;
     private final TableScrub scrub;
+    private final StoreUpkeep upkeep;
 
     /**
      * The applied position. After {@link #skipTo} it is ahead of the position stored in the
@@ -55,6 +56,7 @@ final class RocksKvStore implements KvStore {
         this.tuning = tuning;
         this.locks = new StoreLocks(databases.directory().toString(), tuning.logged());
         this.writes = new Writes(databases, locks, tuning);
+        this.upkeep = new StoreUpkeep(databases, locks);
         this.reopening = new Reopening(databases.directory().path(), System::nanoTime);
         this.scrub = new TableScrub(() -> locks.read(() -> database().tables()));
         this.position = databases.current().position();
@@ -84,28 +86,50 @@ final class RocksKvStore implements KvStore {
         return locks.writeWhenSpaceIsFree(
                 () -> {
                     PositionedOperation.requireOrder(position, operations);
-                    if (operations.isEmpty()) {
-                        return List.of();
-                    }
-                    return operations.stream().anyMatch(PendingWrite::touchesFamilies)
-                            ? locks.exclusively(() -> store(operations))
-                            : store(operations);
+                    return operations.isEmpty() ? List.of() : store(operations);
                 });
     }
 
     private List<KvOutcome> store(List<PositionedOperation> operations) throws IOException {
         resumeIfPaused();
         Database current = databases.current();
-        PendingWrite change = new PendingWrite(current);
+        PendingWrite change = newWrite(current);
         try {
             change.addAll(operations);
-            writes.write(change);
+            write(change);
         } catch (StoreFullException e) {
-            current.spareFamilies().returnTaken();
+            current.pool().returnTaken();
             throw e;
         }
         position = change.position();
+        upkeep.written(change);
         return change.outcomes();
+    }
+
+    private PendingWrite newWrite(Database current) {
+        return new PendingWrite(
+                current,
+                count ->
+                        locks.withFixedFamilies(
+                                () -> {
+                                    current.reserveFamilies(count);
+                                    return current;
+                                }));
+    }
+
+    /**
+     * A query must not look up a family before a write, and read it after the write has reused it.
+     */
+    private void write(PendingWrite change) throws IOException {
+        if (change.changesFamilies()) {
+            locks.withoutQueries(
+                    () -> {
+                        writes.write(change);
+                        return change;
+                    });
+        } else {
+            writes.write(change);
+        }
     }
 
     private void resumeIfPaused() throws IOException {
@@ -118,6 +142,7 @@ final class RocksKvStore implements KvStore {
     public Optional<WritePause> resumeWrites() {
         if (!locks.read(writes::mayBePaused)) {
             reopening.reset();
+            upkeep.check();
             return Optional.empty();
         }
         return locks.writeUnlessFailed(this::tryToResume).map(Supplier::get);
@@ -158,7 +183,7 @@ final class RocksKvStore implements KvStore {
     private void storeSkippedPosition() throws IOException {
         Database current = databases.current();
         if (position > current.position()) {
-            PendingWrite change = new PendingWrite(current);
+            PendingWrite change = newWrite(current);
             change.skipTo(position);
             writes.write(change);
         }
@@ -345,6 +370,11 @@ final class RocksKvStore implements KvStore {
         return scrub.checkNext();
     }
 
+    /** For tests, which run its rounds themselves. */
+    StoreUpkeep upkeep() {
+        return upkeep;
+    }
+
     /** The current database. Only tests use it without a lock. */
     NativeDatabase database() {
         return databases.current().rocks();
@@ -354,6 +384,7 @@ final class RocksKvStore implements KvStore {
     public void close() {
         // Abort first: a write that waits for free space holds the locks that closing needs.
         database().abortWaits();
+        upkeep.close();
         locks.closeOnce(this::flushAndClose);
     }
 

@@ -35,7 +35,7 @@ final class StoreLocks {
     /** Held to write, or to keep other threads from writing. */
     private final Lock writing = new ReentrantLock();
 
-    /** Held to flush, or to create or drop column families. */
+    /** Held to flush, or to create or remove RocksDB's families. */
     private final Lock familiesFixed = new ReentrantLock();
 
     /**
@@ -131,7 +131,10 @@ final class StoreLocks {
         return holding(writing, action);
     }
 
-    /** Runs an action while no column family is created or dropped. Plain writes continue. */
+    /**
+     * Runs an action while no other thread flushes, or creates or removes RocksDB's families.
+     * Writes continue, unless they need a new family.
+     */
     <T> T withFixedFamilies(Action<T> action) throws IOException {
         return holding(familiesFixed, action);
     }

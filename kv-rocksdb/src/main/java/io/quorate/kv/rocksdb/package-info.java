@@ -10,7 +10,8 @@
  * position, and which of RocksDB's families ({@code family-ID}) holds which column family. So
  * creating and dropping a column family is a change of keys, written atomically with the data and
  * the position; a crash keeps all of them or none. RocksDB's families are created before such a
- * write, and dropped after it is durable.
+ * write, and dropped after it is durable. A small one is emptied by that write instead, and used
+ * again.
  */
 @NullMarked
 package io.quorate.kv.rocksdb;

@@ -18,7 +18,7 @@ final class DatabaseTest {
     @TempDir Path scratch;
 
     private static void write(Database database, KvOperation operation) throws IOException {
-        PendingWrite change = new PendingWrite(database);
+        PendingWrite change = new PendingWrite(database, database::reserveFamilies);
         change.addAll(List.of(new PositionedOperation(database.position() + 1, operation)));
         database.write(change);
     }
@@ -29,6 +29,9 @@ final class DatabaseTest {
         RocksTuning tuning = RocksTuning.of(Settings.defaults(new RocksKvStoreProvider()), false);
         Database database = DatabaseOpening.writable(scratch.resolve("db-1"), tuning);
         write(database, Stores.create("b"));
+        for (int i = 0; i <= SmallFamily.ENTRIES_MAX; i++) {
+            write(database, Stores.put("b", "k" + i, "v"));
+        }
         write(database, Stores.drop("b"));
 
         CompletableFuture<Void> flushed = new CompletableFuture<>();

@@ -105,7 +105,8 @@ final class RocksWaitTest {
         assertThat(Stores.get(store, "b", "k")).contains("in b");
         try (Options options = new Options()) {
             String database = store.database().directory().toString();
-            assertThat(RocksDB.listColumnFamilies(options, database)).hasSize(4);
+            assertThat(RocksDB.listColumnFamilies(options, database))
+                    .hasSizeLessThanOrEqualTo(4 + StoreUpkeep.SPARES_MIN);
         }
         store.close();
     }

@@ -97,6 +97,7 @@ final class Stores {
     /** Copies a directory as a crash of the process would leave it. */
     static Path crashed(RocksKvStore store, Path directory, Path copy) {
         RocksDB db = store.database().rocksDb();
+        store.upkeep().run();
         try {
             // A file that is being written or deleted would not be as it is after a crash, when
             // all files stop at one moment.

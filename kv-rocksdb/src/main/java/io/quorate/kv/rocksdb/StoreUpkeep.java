@@ -1,0 +1,130 @@
+package io.quorate.kv.rocksdb;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The slow work on a store's families, which runs on a thread of its own so that no write waits for
+ * it: creating spare families, and removing dropped ones.
+ */
+final class StoreUpkeep {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreUpkeep.class);
+
+    /** A round runs after this many bytes of writes, and after each drop. */
+    private static final long ROUND_BYTES = 256 << 10;
+
+    /** Spare families are created when there are fewer than this. */
+    static final int SPARES_MIN = 2;
+
+    /**
+     * Removing dropped families takes a flush of all others. So they wait until there are this
+     * many, or until they take {@link #DROPPED_BYTES_MAX}.
+     */
+    static final int DROPPED_MAX = 8;
+
+    private static final long DROPPED_BYTES_MAX = 16 << 20;
+
+    private static final int CHECKS_MAX = 30;
+
+    private final Databases databases;
+    private final StoreLocks locks;
+
+    /** Has a thread only while there is work, and at most one round that waits. */
+    private final ThreadPoolExecutor thread =
+            new ThreadPoolExecutor(
+                    0,
+                    1,
+                    10,
+                    TimeUnit.SECONDS,
+                    new ArrayBlockingQueue<>(1),
+                    new ThreadFactoryBuilder()
+                            .setDaemon(true)
+                            .setNameFormat("store-upkeep")
+                            .build(),
+                    new ThreadPoolExecutor.DiscardPolicy());
+
+    /** The number of calls of {@link #check} in a row that have found dropped families. */
+    private final AtomicInteger checksWithDropped = new AtomicInteger();
+
+    /** The bytes that were written since the last round. Guarded by the lock for writes. */
+    private long writtenBytes;
+
+    StoreUpkeep(Databases databases, StoreLocks locks) {
+        this.databases = databases;
+        this.locks = locks;
+    }
+
+    /** Starts a round if a write calls for one. The caller holds the lock for writes. */
+    void written(PendingWrite change) {
+        writtenBytes += change.batch().size();
+        if (writtenBytes >= ROUND_BYTES || !change.dropped().isEmpty()) {
+            writtenBytes = 0;
+            thread.execute(this::run);
+        }
+    }
+
+    /**
+     * Called once a second. Removes dropped families that have waited for long, however few they
+     * are.
+     */
+    void check() {
+        if (databases.current().removableFamilies().isEmpty()) {
+            checksWithDropped.set(0);
+        } else if (checksWithDropped.incrementAndGet() >= CHECKS_MAX) {
+            thread.execute(this::run);
+        }
+    }
+
+    /** Runs a round on the calling thread. */
+    void run() {
+        try {
+            locks.withFixedFamilies(
+                    () -> {
+                        Database current = databases.current();
+                        if (!current.rocks().isClosing() && current.isWritable()) {
+                            tidy(current);
+                        }
+                        return current;
+                    });
+        } catch (StoreFullException e) {
+            LOG.debug("the upkeep of {} waits for space", databases.directory(), e);
+        } catch (IOException e) {
+            LOG.warn("the upkeep of {} has failed: {}", databases.directory(), e.getMessage());
+        }
+    }
+
+    private void tidy(Database database) throws IOException {
+        List<Family> dropped = database.removableFamilies();
+        if (dropped.size() >= DROPPED_MAX
+                || bytesOf(database, dropped) >= DROPPED_BYTES_MAX
+                || checksWithDropped.get() >= CHECKS_MAX) {
+            checksWithDropped.set(0);
+            database.flush();
+        }
+        if (database.pool().spares() < SPARES_MIN) {
+            // A client that has dropped several families is likely to go on.
+            database.reserveFamilies(SPARES_MIN + Math.min(DROPPED_MAX, 2 * dropped.size()));
+        }
+    }
+
+    private static long bytesOf(Database database, List<Family> families) throws IOException {
+        long bytes = 0;
+        for (Family family : families) {
+            bytes += FamilyLoad.of(database.rocks(), family.handle()).bytes();
+        }
+        return bytes;
+    }
+
+    /** Ends the thread. A round that still begins does nothing. */
+    void close() {
+        thread.shutdown();
+    }
+}
