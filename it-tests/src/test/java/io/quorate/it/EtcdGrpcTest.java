@@ -17,6 +17,8 @@ import io.quorate.kv.etcd.v3.LockResponse;
 import io.quorate.kv.etcd.v3.MemberListRequest;
 import io.quorate.kv.etcd.v3.MemberListResponse;
 import io.quorate.kv.etcd.v3.NotOffered;
+import io.quorate.kv.etcd.v3.RangeRequest;
+import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.etcd.v3.StatusRequest;
 import io.quorate.kv.etcd.v3.StatusResponse;
 import io.quorate.kv.etcd.v3.WatchResponse;
@@ -24,6 +26,7 @@ import io.quorate.kv.protocol.FrontEndLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -215,6 +218,49 @@ class EtcdGrpcTest {
             return new String(page.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void repliesBeyondTheMemoryShareAConnectionAndAlsoFlowAsJson() throws IOException {
+        try (EtcdCluster cluster =
+                new EtcdCluster(directory, "raft", 1, "server.buffer_bytes_max=16777216")) {
+            EtcdClient client = cluster.client(0);
+            String value = "v".repeat(1_000_000);
+            IntStream.range(10, 40).forEach(key -> client.put("k" + key, value));
+            RangeRequest.Builder rest =
+                    RangeRequest.newBuilder().setRangeEnd(EtcdClient.bytes("l"));
+
+            List<Replies<RangeResponse>> lists =
+                    Stream.of("k10", "k12", "k14")
+                            .map(
+                                    key ->
+                                            client.open(
+                                                    "KV/Range",
+                                                    rest.setKey(EtcdClient.bytes(key)),
+                                                    RangeResponse.getDefaultInstance()))
+                            .toList();
+            assertThat(lists)
+                    .extracting(list -> list.next().getKvsCount())
+                    .containsExactly(30, 28, 26);
+
+            HttpURLConnection json =
+                    (HttpURLConnection)
+                            URI.create("http://" + cluster.address(0) + "/v3/kv/txn")
+                                    .toURL()
+                                    .openConnection();
+            json.setDoOutput(true);
+            String txn = "{'success':[{'request_range':{'key':'aw==','range_end':'bA=='}}]}";
+            json.getOutputStream().write(txn.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+            String text = new String(json.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            json.disconnect();
+            assertThat(
+                            text.replaceAll("\"header\":\\{.*?},|\\{\"key\":[^}]*}", "")
+                                    .replace('"', '\''))
+                    .isEqualTo(
+                            "{'succeeded':true,'responses':[{'response_range':{'count':'30','kvs':["
+                                    + ",".repeat(29)
+                                    + "]}}]}");
         }
     }
 

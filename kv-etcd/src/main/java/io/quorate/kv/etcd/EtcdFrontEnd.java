@@ -4,7 +4,9 @@ import io.quorate.kv.etcd.json.JsonGateway;
 import io.quorate.kv.etcd.program.EtcdProgram;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.Spool;
 import io.quorate.kv.etcd.store.StoreCounts;
+import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.grpc.GrpcFrontEnd;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndGauge;
@@ -29,12 +31,14 @@ final class EtcdFrontEnd implements KvFrontEnd {
                     "wait for it; if it was interrupted, run 'quorate migrate' again");
 
     private final EtcdStore store;
+    private final Spool spool;
     private final EtcdServices services;
     private final KvFrontEnd server;
 
-    EtcdFrontEnd(FrontEndContext context, KvNode node, EtcdStore store) {
+    EtcdFrontEnd(FrontEndContext context, KvNode node, EtcdStore store, StoreSettings settings) {
         this.store = store;
-        this.services = new EtcdServices(node, store, context.tls().isPresent());
+        this.spool = Spool.in(node::scratchFolder, settings.spoolBytesMax());
+        this.services = new EtcdServices(node, store, spool, context.tls().isPresent());
         JsonGateway gateway = new JsonGateway(services, node, context.budget().limits());
         this.server = GrpcFrontEnd.serve(context, new EtcdGrpcApi(services, gateway));
     }
@@ -113,11 +117,13 @@ final class EtcdFrontEnd implements KvFrontEnd {
     public void kill() {
         server.kill();
         store.close();
+        spool.close();
     }
 
     @Override
     public void close() {
         server.close();
         store.close();
+        spool.close();
     }
 }

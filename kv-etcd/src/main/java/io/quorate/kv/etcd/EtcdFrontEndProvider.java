@@ -50,7 +50,7 @@ public final class EtcdFrontEndProvider implements KvFrontEndProvider {
                                                 "etcd's API needs a context with a node"));
         EtcdStore store = EtcdStore.start(context, node.settings(this));
         try {
-            return new EtcdFrontEnd(context, node, store);
+            return new EtcdFrontEnd(context, node, store, StoreSettings.of(node.settings(this)));
         } catch (RuntimeException e) {
             store.close();
             throw e;

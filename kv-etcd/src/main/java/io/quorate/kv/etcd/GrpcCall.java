@@ -10,7 +10,9 @@ import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.etcd.service.CallListener;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.grpc.CallContext;
+import io.quorate.kv.grpc.LongMessages;
 import io.quorate.kv.grpc.ServedConnection;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvCaller;
@@ -29,9 +31,11 @@ final class GrpcCall implements Call {
     private final KvCaller caller;
     private final boolean requiresLeader;
     private final ServedConnection.UnreadBytes unread;
+    private final LongMessages longMessages;
     private final Runnable wake;
     private final Context context = Context.current();
     private volatile CallListener listener = request -> {};
+    private volatile boolean hasEnded;
     private boolean hasSentHeaders;
 
     private GrpcCall(ServerCall<Message, Message> call, Metadata headers, Executor eventLoops) {
@@ -42,6 +46,7 @@ final class GrpcCall implements Call {
                 Call.withToken(connection.peer(), headers.get(TOKEN), headers.get(AUTHORIZATION));
         this.requiresLeader = "true".equals(headers.get(HAS_LEADER));
         this.unread = connection.new UnreadBytes();
+        this.longMessages = LongMessages.of(call);
     }
 
     private static Metadata.Key<String> header(String name) {
@@ -104,13 +109,31 @@ final class GrpcCall implements Call {
         if (unread.reserveAnySize(reply.getSerializedSize()).isPresent()) {
             return false;
         }
+        write(reply);
+        return true;
+    }
+
+    @Override
+    public boolean sendSpooled(Message reply, SpooledReply spooled) {
+        SpooledReply.Encoded whole = spooled.encode(reply);
+        if (whole.size() > LongMessages.BYTES_MAX
+                || unread.reserveAnySize(reply.getSerializedSize()).isPresent()) {
+            return false;
+        }
+        write(longMessages.standIn(whole.bytes(), (int) whole.size(), spooled::close));
+        if (hasEnded) {
+            longMessages.onCallEnded();
+        }
+        return true;
+    }
+
+    private void write(Message reply) {
         if (!hasSentHeaders) {
             hasSentHeaders = true;
             call.sendHeaders(new Metadata());
         }
         call.sendMessage(reply);
         releaseIfRead();
-        return true;
     }
 
     /**
@@ -157,6 +180,8 @@ final class GrpcCall implements Call {
 
         @Override
         public void onComplete() {
+            hasEnded = true;
+            longMessages.onCallEnded();
             unread.close();
             listener.onEnd();
         }

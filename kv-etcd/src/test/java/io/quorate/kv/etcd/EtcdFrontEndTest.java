@@ -12,6 +12,7 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.etcd.v3.PutRequest;
 import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeResponse;
@@ -60,7 +61,7 @@ class EtcdFrontEndTest {
                             throw new UnsupportedOperationException();
                         },
                         false);
-        return new EtcdFrontEnd(context, node, heldStore());
+        return new EtcdFrontEnd(context, node, heldStore(), StoreSettings.DEFAULT);
     }
 
     private static String ask(KvFrontEnd frontEnd, String line, String body) throws IOException {

@@ -120,8 +120,10 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
 
         private void handToGrpc(ChannelHandlerContext context) {
             Channel channel = context.channel();
+            LongMessages.Replacer replacer = new LongMessages.Replacer(grpc);
             Attributes.Builder attributes =
                     Attributes.newBuilder()
+                            .set(LongMessages.KEY, replacer)
                             .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, channel.localAddress())
                             .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
             SSLSession session = session(channel);
@@ -129,6 +131,7 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
                 attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
             }
             context.pipeline()
+                    .addAfter(context.name(), null, replacer)
                     .addAfter(
                             context.name(),
                             null,

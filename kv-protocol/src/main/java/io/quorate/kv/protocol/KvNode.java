@@ -6,6 +6,7 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.v1.StatusReply;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -116,6 +117,11 @@ public interface KvNode {
      */
     default CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
         throw new UnsupportedOperationException("this node runs no local queries");
+    }
+
+    /** The folder for temporary files, which must be deleted as they are opened. Internal. */
+    default Path scratchFolder() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
     /** The values that the node's config has for the settings of a front end. */

@@ -20,6 +20,8 @@ import io.quorate.server.access.Gate;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.group.KvGroup;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -73,6 +75,13 @@ record ServedNode(
     @Override
     public Runnable listen(String program, ProgramListener listener) {
         return group.listen(program, listener);
+    }
+
+    /** A node that keeps everything in memory has no folder of its own. */
+    @Override
+    public Path scratchFolder() {
+        Path own = config.dataDirectory();
+        return Files.isDirectory(own) ? own : KvNode.super.scratchFolder();
     }
 
     @Override

@@ -96,6 +96,12 @@ final class Exchange {
         return channel.writeAndFlush(new DefaultHttpContent(Responses.bytes(line)));
     }
 
+    /** Closes the connection in the middle of a response, so that the client sees it as broken. */
+    void abort() {
+        channel.close();
+        end();
+    }
+
     void endStream() {
         finishWith(LastHttpContent.EMPTY_LAST_CONTENT);
     }

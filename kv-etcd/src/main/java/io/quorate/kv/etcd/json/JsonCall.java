@@ -9,9 +9,11 @@ import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.etcd.service.CallListener;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.grpc.ServedConnection;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvCaller;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -44,6 +46,9 @@ final class JsonCall implements Call {
     private CallListener listener = request -> {};
     private boolean hasMoreRequests = true;
     private boolean isStreaming;
+
+    /** The writes in their order. Only a spooled reply stays here after it has begun. */
+    private final Queue<Runnable> writes = new ArrayDeque<>(1);
 
     private JsonCall(EtcdMethod method, Exchange exchange, List<Message> requests) {
         HttpRequest head = exchange.request();
@@ -130,8 +135,74 @@ final class JsonCall implements Call {
             return false;
         }
         unwrittenBytes.addAndGet(size);
-        onEventLoop(() -> write(JsonMessages.print(reply), size));
+        inTurn(() -> write(JsonMessages.print(reply), size));
         return true;
+    }
+
+    @Override
+    public boolean sendSpooled(Message reply, SpooledReply spooled) {
+        if (unread.reserveAnySize(reply.getSerializedSize()).isPresent()) {
+            return false;
+        }
+        LongJson json =
+                method.sendsManyReplies()
+                        ? new LongJson("{\"result\":", reply, spooled, "}\n")
+                        : new LongJson("", reply, spooled, "");
+        unwrittenBytes.addAndGet(UNWRITTEN_BYTES_MAX);
+        enqueue(() -> writeRest(json, spooled));
+        return true;
+    }
+
+    /** Writes the next piece of a reply, and the one after it when the socket has taken that. */
+    private void writeRest(LongJson json, SpooledReply spooled) {
+        if (hasEnded || !json.hasNext()) {
+            spooled.close();
+            onWritten(UNWRITTEN_BYTES_MAX);
+            if (!hasEnded && !method.sendsManyReplies()) {
+                exchange.endStream();
+            }
+            nextWrite();
+            return;
+        }
+        try {
+            stream(json.next())
+                    .addListener(
+                            written -> {
+                                if (!written.isSuccess()) {
+                                    exchange.abort();
+                                }
+                                onEventLoop(() -> writeRest(json, spooled));
+                            });
+        } catch (IOException e) {
+            exchange.abort();
+            writeRest(json, spooled);
+        }
+    }
+
+    private void inTurn(Runnable write) {
+        enqueue(
+                () -> {
+                    write.run();
+                    nextWrite();
+                });
+    }
+
+    /** Queues a write, which must end with {@link #nextWrite}. */
+    private void enqueue(Runnable write) {
+        onEventLoop(
+                () -> {
+                    writes.add(write);
+                    if (writes.size() == 1) {
+                        write.run();
+                    }
+                });
+    }
+
+    private void nextWrite() {
+        writes.remove();
+        if (!writes.isEmpty()) {
+            onEventLoop(writes.element());
+        }
     }
 
     private void write(String json, int size) {
@@ -154,7 +225,7 @@ final class JsonCall implements Call {
         }
     }
 
-    private void onWritten(int size) {
+    private void onWritten(long size) {
         long left = unwrittenBytes.addAndGet(-size);
         if (left < UNWRITTEN_BYTES_MAX && left + size >= UNWRITTEN_BYTES_MAX) {
             listener.onReady();
@@ -167,7 +238,7 @@ final class JsonCall implements Call {
     @Override
     public void complete() {
         if (method.sendsManyReplies()) {
-            onEventLoop(
+            inTurn(
                     () -> {
                         startStream();
                         exchange.endStream();
@@ -177,7 +248,7 @@ final class JsonCall implements Call {
 
     @Override
     public void fail(EtcdException error) {
-        onEventLoop(
+        inTurn(
                 () -> {
                     if (isStreaming) {
                         stream(Responses.streamError(error));

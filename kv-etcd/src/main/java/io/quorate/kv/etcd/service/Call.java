@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvToken;
 import java.util.Optional;
@@ -32,6 +33,24 @@ public interface Call {
 
     /** Sends a reply. Returns false instead if the memory for unread replies is used up. */
     boolean send(Message reply);
+
+    /**
+     * As {@link #send(Message)}, for a reply with lists in the spool. If it returns true, the call
+     * closes {@code spooled} once it needs it no longer.
+     */
+    boolean sendSpooled(Message reply, SpooledReply spooled);
+
+    /** Sends a reply of either kind. The call closes {@code spooled}. */
+    default boolean send(Message reply, SpooledReply spooled) {
+        if (spooled.isEmpty()) {
+            return send(reply);
+        }
+        boolean isSent = sendSpooled(reply, spooled);
+        if (!isSent) {
+            spooled.close();
+        }
+        return isSent;
+    }
 
     void complete();
 

@@ -3,6 +3,7 @@ package io.quorate.kv.etcd.service;
 import io.quorate.kv.etcd.lock.Elections;
 import io.quorate.kv.etcd.lock.Locks;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.Spool;
 import io.quorate.kv.etcd.v3.CampaignRequest;
 import io.quorate.kv.etcd.v3.CompactionRequest;
 import io.quorate.kv.etcd.v3.DeleteRangeRequest;
@@ -37,6 +38,7 @@ public final class EtcdServices {
     public static final String PROTOCOL = "etcd";
 
     private final EtcdStore store;
+    private final Spool spool;
     private final LongCalls longCalls;
     private final List<EtcdMethod> methods;
 
@@ -45,11 +47,12 @@ public final class EtcdServices {
      *
      * @param tls whether clients connect with TLS, for the members' URLs
      */
-    public EtcdServices(KvNode node, EtcdStore store, boolean tls) {
+    public EtcdServices(KvNode node, EtcdStore store, Spool spool, boolean tls) {
         Access access = new Access(node);
         this.store = store;
+        this.spool = spool;
         this.longCalls = new LongCalls(access);
-        MethodTable table = new MethodTable(node, access);
+        MethodTable table = new MethodTable(node, access, spool);
         addKeys(table, new HealthRead(node, store));
         addLeases(table);
         addLocks(table, new Locks(store));
@@ -60,16 +63,17 @@ public final class EtcdServices {
     }
 
     private void addKeys(MethodTable table, HealthRead reads) {
-        table.add("KV/Range", RangeRequest.getDefaultInstance(), "kv/range").reads(reads::range);
-        table.add("KV/Put", PutRequest.getDefaultInstance(), "kv/put").writes(store::put);
+        table.add("KV/Range", RangeRequest.getDefaultInstance(), "kv/range").lists(reads::range);
+        table.add("KV/Put", PutRequest.getDefaultInstance(), "kv/put")
+                .needs(put -> KvRole.WRITE, store::put);
         table.add("KV/DeleteRange", DeleteRangeRequest.getDefaultInstance(), "kv/deleterange")
-                .writes(store::deleteRange);
+                .needs(deletion -> KvRole.WRITE, store::deleteRange);
         table.add("KV/Txn", TxnRequest.getDefaultInstance(), "kv/txn")
                 .needs(txn -> EtcdStore.isReadOnly(txn) ? KvRole.READ : KvRole.WRITE, store::txn);
         table.add("KV/Compact", CompactionRequest.getDefaultInstance(), "kv/compaction")
                 .writes(store::compact);
         table.add("Watch/Watch", WatchRequest.getDefaultInstance(), "watch")
-                .opens(call -> WatchCall.open(call, longCalls, store));
+                .opens(call -> WatchCall.open(call, longCalls, store, spool));
     }
 
     private void addLeases(MethodTable table) {
@@ -91,13 +95,13 @@ public final class EtcdServices {
                         LeaseTimeToLiveRequest.getDefaultInstance(),
                         "lease/timetolive",
                         "kv/lease/timetolive")
-                .reads(store::leaseTimeToLive);
+                .lists(store::leaseTimeToLive);
         table.add(
                         "Lease/LeaseLeases",
                         LeaseLeasesRequest.getDefaultInstance(),
                         "lease/leases",
                         "kv/lease/leases")
-                .reads(store::leaseLeases);
+                .lists(store::leaseLeases);
     }
 
     private void addLocks(MethodTable table, Locks locks) {

@@ -3,6 +3,7 @@ package io.quorate.kv.etcd.service;
 import com.google.protobuf.ByteString;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.etcd.v3.RangeRequest;
 import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.protocol.KvNode;
@@ -19,9 +20,9 @@ record HealthRead(KvNode node, EtcdStore store) {
     private static final RangeRequest CHECK =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
 
-    CompletableFuture<RangeResponse> range(RangeRequest request) {
+    CompletableFuture<RangeResponse> range(RangeRequest request, SpooledReply spooled) {
         if (!request.getKey().equals(CHECK.getKey()) || !request.equals(CHECK)) {
-            return store.range(request);
+            return store.range(request, spooled);
         }
         return node.writeObstacle()
                 .thenCompose(

@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.protocol.KvRole;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -62,7 +63,13 @@ abstract class LongCall implements CallListener {
     }
 
     final void reply(Message reply) {
-        if (isAllowed() && !trySend(reply)) {
+        reply(reply, SpooledReply.NONE);
+    }
+
+    final void reply(Message reply, SpooledReply spooled) {
+        if (!isAllowed()) {
+            spooled.close();
+        } else if (!trySend(reply, spooled)) {
             // After UNAVAILABLE, clients resume from the last reply that they have received.
             fail(
                     EtcdException.ofServer(
@@ -70,8 +77,11 @@ abstract class LongCall implements CallListener {
         }
     }
 
-    private synchronized boolean trySend(Message reply) {
-        return ended || call.send(reply);
+    private synchronized boolean trySend(Message reply, SpooledReply spooled) {
+        if (ended) {
+            spooled.close();
+        }
+        return ended || call.send(reply, spooled);
     }
 
     /**

@@ -3,6 +3,8 @@ package io.quorate.kv.etcd.service;
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.Failures;
+import io.quorate.kv.etcd.store.Spool;
+import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
@@ -23,8 +25,16 @@ final class MethodTable {
     private final List<EtcdMethod> methods = new ArrayList<>();
     private final KvNode node;
     private final Access access;
+    private final Spool spool;
 
-    MethodTable(KvNode node, Access access) {
+    /** Serves a call whose reply may be too large for the memory. */
+    interface Handler<Q> {
+        CompletableFuture<? extends Message> serve(
+                Q request, BooleanSupplier hasGivenUp, SpooledReply spooled);
+    }
+
+    MethodTable(KvNode node, Access access, Spool spool) {
+        this.spool = spool;
         this.node = node;
         this.access = access;
     }
@@ -51,37 +61,59 @@ final class MethodTable {
         }
 
         void reads(Function<Q, CompletableFuture<? extends Message>> handler) {
-            needs(request -> KvRole.READ, (request, hasGivenUp) -> handler.apply(request));
+            lists((request, spooled) -> handler.apply(request));
+        }
+
+        /** Sets the handler of a read whose reply may be too large for the memory. */
+        void lists(BiFunction<Q, SpooledReply, CompletableFuture<? extends Message>> handler) {
+            needs(
+                    request -> KvRole.READ,
+                    (request, hasGivenUp, spooled) -> handler.apply(request, spooled));
         }
 
         /** Sets a handler that also gets the test {@link Call#hasGivenUp}. */
         void writes(BiFunction<Q, BooleanSupplier, CompletableFuture<? extends Message>> handler) {
-            needs(request -> KvRole.WRITE, handler);
+            needs(
+                    request -> KvRole.WRITE,
+                    (request, hasGivenUp, spooled) -> handler.apply(request, hasGivenUp));
         }
 
-        void needs(
-                Function<Q, KvRole> role,
-                BiFunction<Q, BooleanSupplier, CompletableFuture<? extends Message>> handler) {
-            opens(call -> request -> run(call, cast(request), role, handler));
+        void needs(Function<Q, KvRole> role, Handler<Q> handler) {
+            opens(
+                    call ->
+                            new CallListener() {
+                                private final SpooledReply spooled = spool.openReply();
+
+                                @Override
+                                public void onRequest(Message request) {
+                                    run(call, cast(request), role, handler, spooled);
+                                }
+
+                                @Override
+                                public void onEnd() {
+                                    spooled.close();
+                                }
+                            });
         }
 
         private void run(
                 Call call,
                 Q request,
                 Function<Q, KvRole> role,
-                BiFunction<Q, BooleanSupplier, CompletableFuture<? extends Message>> handler) {
+                Handler<Q> handler,
+                SpooledReply spooled) {
             KvRole needed = role.apply(request);
             Optional<EtcdException> refusal = access.refusal(call, needed);
             if (refusal.isPresent()) {
                 call.fail(refusal.get());
                 return;
             }
-            handler.apply(request, call::hasGivenUp)
+            handler.serve(request, call::hasGivenUp, spooled)
                     .whenComplete(
                             Failures.reporting(
                                     (reply, failure) -> {
                                         if (failure == null) {
-                                            reply(call, reply, needed);
+                                            reply(call, reply, spooled, needed);
                                         } else {
                                             call.fail(EtcdException.of(failure));
                                         }
@@ -97,6 +129,7 @@ final class MethodTable {
                                     reply(
                                             call,
                                             handler.apply(call.caller(), cast(request)),
+                                            SpooledReply.NONE,
                                             KvRole.READ);
                                 } catch (EtcdException e) {
                                     call.fail(e);
@@ -124,8 +157,8 @@ final class MethodTable {
         }
     }
 
-    private static void reply(Call call, Message reply, KvRole role) {
-        if (call.send(reply)) {
+    private static void reply(Call call, Message reply, SpooledReply spooled, KvRole role) {
+        if (call.send(reply, spooled)) {
             call.complete();
             return;
         }

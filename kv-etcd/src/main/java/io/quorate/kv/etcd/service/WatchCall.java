@@ -2,6 +2,8 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.Spool;
+import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.etcd.store.WatchSink;
 import io.quorate.kv.etcd.store.WatchStream;
 import io.quorate.kv.etcd.v3.WatchRequest;
@@ -17,18 +19,20 @@ import org.jspecify.annotations.Nullable;
 final class WatchCall extends LongCall implements WatchSink {
 
     private final EtcdStore store;
+    private final Spool spool;
     private final AtomicBoolean paused = new AtomicBoolean();
 
     /** Null if the call was refused. */
     private volatile @Nullable WatchStream stream;
 
-    private WatchCall(Call call, LongCalls calls, EtcdStore store) {
+    private WatchCall(Call call, LongCalls calls, EtcdStore store, Spool spool) {
         super(call, KvRole.READ, calls);
         this.store = store;
+        this.spool = spool;
     }
 
-    static CallListener open(Call call, LongCalls calls, EtcdStore store) {
-        WatchCall watch = new WatchCall(call, calls, store);
+    static CallListener open(Call call, LongCalls calls, EtcdStore store, Spool spool) {
+        WatchCall watch = new WatchCall(call, calls, store, spool);
         if (watch.admit()) {
             watch.start();
         }
@@ -70,5 +74,15 @@ final class WatchCall extends LongCall implements WatchSink {
     @Override
     public void send(WatchResponse response) {
         reply(response);
+    }
+
+    @Override
+    public SpooledReply openReply() {
+        return spool.openReply();
+    }
+
+    @Override
+    public void send(WatchResponse response, SpooledReply spooled) {
+        reply(response, spooled);
     }
 }

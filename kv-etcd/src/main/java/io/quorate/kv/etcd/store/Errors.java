@@ -3,6 +3,7 @@ package io.quorate.kv.etcd.store;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.program.Result;
 import io.quorate.kv.v1.ErrorDetail;
+import java.io.IOException;
 
 /** The errors that clients get for the program's refusals and for the node's failures. */
 final class Errors {
@@ -29,10 +30,24 @@ final class Errors {
         return EtcdException.ofServer(EtcdException.Code.FAILED_PRECONDITION, text);
     }
 
+    private static EtcdException exhausted(String text) {
+        return EtcdException.ofServer(EtcdException.Code.RESOURCE_EXHAUSTED, text);
+    }
+
     static EtcdException replyTooLarge() {
-        return EtcdException.ofServer(
-                EtcdException.Code.RESOURCE_EXHAUSTED,
-                "the reply does not fit into the node's memory for clients; read in pages with a limit, or raise server.buffer_bytes_max");
+        return exhausted("the reply exceeds the 2 GiB of a message; read in pages with a limit");
+    }
+
+    static EtcdException noRoomForReply() {
+        return exhausted(
+                "the reply fits neither into server.buffer_bytes_max nor into etcd.spool_bytes_max and the free disk space; try again, read in pages with a limit, or raise them");
+    }
+
+    static EtcdException cannotSpool(IOException cause) {
+        return exhausted(
+                "the node cannot keep its large replies on disk: "
+                        + cause.getMessage()
+                        + "; try again, or read in pages with a limit");
     }
 
     /** Casts a result to the expected type, or throws the matching error if it is a refusal. */
@@ -75,9 +90,7 @@ final class Errors {
         return switch (why.getCode()) {
             case KvErrorCode.NOT_LEADER, KvErrorCode.NO_QUORUM -> EtcdException.noLeader();
             case KvErrorCode.OVERLOADED -> EtcdException.tooManyRequests();
-            case KvErrorCode.DISK_FULL ->
-                    EtcdException.ofServer(
-                            EtcdException.Code.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
+            case KvErrorCode.DISK_FULL -> exhausted("mvcc: database space exceeded");
             case KvErrorCode.CORRUPT, KvErrorCode.DIVERGED ->
                     EtcdException.ofServer(EtcdException.Code.DATA_LOSS, "corrupt cluster");
             case KvErrorCode.PROGRAM_MISSING -> unavailable(why.getMessage());

@@ -39,6 +39,9 @@ import java.util.function.BooleanSupplier;
  * <p>A write takes a test of whether its client has given up, which any thread may call. From then
  * on the write is dropped, and its future fails, unless it may have reached a leader. Without the
  * test, the client is {@link #PATIENT}.
+ *
+ * <p>A call with a {@link SpooledReply} may leave the long lists of its response there. Without
+ * one, the response is complete, and must fit into the memory for clients.
  */
 public interface EtcdStore extends AutoCloseable {
 
@@ -78,22 +81,41 @@ public interface EtcdStore extends AutoCloseable {
      */
     void warmUp();
 
-    CompletableFuture<RangeResponse> range(RangeRequest request);
+    CompletableFuture<RangeResponse> range(RangeRequest request, SpooledReply spooled);
 
-    CompletableFuture<PutResponse> put(PutRequest request, BooleanSupplier hasGivenUp);
+    default CompletableFuture<RangeResponse> range(RangeRequest request) {
+        return range(request, SpooledReply.NONE);
+    }
+
+    CompletableFuture<PutResponse> put(
+            PutRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled);
+
+    default CompletableFuture<PutResponse> put(PutRequest request, BooleanSupplier hasGivenUp) {
+        return put(request, hasGivenUp, SpooledReply.NONE);
+    }
 
     default CompletableFuture<PutResponse> put(PutRequest request) {
         return put(request, PATIENT);
     }
 
     CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, BooleanSupplier hasGivenUp);
+            DeleteRangeRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled);
+
+    default CompletableFuture<DeleteRangeResponse> deleteRange(
+            DeleteRangeRequest request, BooleanSupplier hasGivenUp) {
+        return deleteRange(request, hasGivenUp, SpooledReply.NONE);
+    }
 
     default CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request) {
         return deleteRange(request, PATIENT);
     }
 
-    CompletableFuture<TxnResponse> txn(TxnRequest request, BooleanSupplier hasGivenUp);
+    CompletableFuture<TxnResponse> txn(
+            TxnRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled);
+
+    default CompletableFuture<TxnResponse> txn(TxnRequest request, BooleanSupplier hasGivenUp) {
+        return txn(request, hasGivenUp, SpooledReply.NONE);
+    }
 
     default CompletableFuture<TxnResponse> txn(TxnRequest request) {
         return txn(request, PATIENT);
@@ -129,9 +151,20 @@ public interface EtcdStore extends AutoCloseable {
         return leaseKeepAlive(request, PATIENT);
     }
 
-    CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(LeaseTimeToLiveRequest request);
+    CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
+            LeaseTimeToLiveRequest request, SpooledReply spooled);
 
-    CompletableFuture<LeaseLeasesResponse> leaseLeases(LeaseLeasesRequest request);
+    default CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
+            LeaseTimeToLiveRequest request) {
+        return leaseTimeToLive(request, SpooledReply.NONE);
+    }
+
+    CompletableFuture<LeaseLeasesResponse> leaseLeases(
+            LeaseLeasesRequest request, SpooledReply spooled);
+
+    default CompletableFuture<LeaseLeasesResponse> leaseLeases(LeaseLeasesRequest request) {
+        return leaseLeases(request, SpooledReply.NONE);
+    }
 
     /** Opens a stream of watches, which the caller must close. */
     WatchStream watch(WatchSink sink);

@@ -14,6 +14,7 @@ import io.quorate.kv.etcd.v3.RangeRequest;
 import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import io.quorate.kv.etcd.v3.TxnResponse;
+import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.batch.CallLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -34,19 +35,32 @@ final class KvCalls {
 
     private final Routes routes;
     private final LongReads reads;
-    private final KvResponses responses;
+    private final BufferLimit buffers;
     private final Revisions revisions;
     private final CallLoop loop;
 
-    KvCalls(Routes routes, LongReads reads, Revisions revisions, CallLoop loop) {
+    KvCalls(
+            Routes routes,
+            LongReads reads,
+            Revisions revisions,
+            BufferLimit buffers,
+            CallLoop loop) {
         this.routes = routes;
         this.reads = reads;
-        this.responses = new KvResponses(reads, revisions);
+        this.buffers = buffers;
         this.revisions = revisions;
         this.loop = loop;
     }
 
-    CompletableFuture<RangeResponse> range(RangeRequest request) {
+    private <R> CompletableFuture<R> respond(
+            SpooledReply spooled, Function<KvResponses, CompletableFuture<R>> builder) {
+        return ReplyMemory.build(
+                buffers,
+                spooled,
+                memory -> builder.apply(new KvResponses(reads, revisions, memory)));
+    }
+
+    CompletableFuture<RangeResponse> range(RangeRequest request, SpooledReply spooled) {
         Request.Range range = KvRequests.of(request);
         boolean isShort = range.selection().span().isSingle();
         return read(
@@ -54,7 +68,10 @@ final class KvCalls {
                         request.getSerializable()
                                 ? routes.readStale(range)
                                 : routes.read(range, isShort),
-                result -> responses.of(range, Errors.unlessRefused(result, Result.Part.class)),
+                result -> {
+                    Result.Part first = Errors.unlessRefused(result, Result.Part.class);
+                    return respond(spooled, responses -> responses.of(range, first));
+                },
                 READ_ATTEMPTS);
     }
 
@@ -104,20 +121,21 @@ final class KvCalls {
                                                 + ")")));
     }
 
-    CompletableFuture<PutResponse> put(PutRequest request, BooleanSupplier hasGivenUp) {
+    CompletableFuture<PutResponse> put(
+            PutRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
         Request.Put put = KvRequests.of(request);
         return routes.write(put, hasGivenUp)
                 .thenCompose(
-                        result ->
-                                ofWrite(
-                                        responses.of(
-                                                put,
-                                                Errors.unlessRefused(
-                                                        result, Result.Stored.class))));
+                        result -> {
+                            Result.Stored stored =
+                                    Errors.unlessRefused(result, Result.Stored.class);
+                            return ofWrite(
+                                    respond(spooled, responses -> responses.of(put, stored)));
+                        });
     }
 
     CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, BooleanSupplier hasGivenUp) {
+            DeleteRangeRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
         Request.Delete delete = KvRequests.of(request);
         return routes.write(delete, hasGivenUp)
                 .thenCompose(
@@ -125,17 +143,24 @@ final class KvCalls {
                             Result.Deleted deleted =
                                     Errors.unlessRefused(result, Result.Deleted.class);
                             CompletableFuture<DeleteRangeResponse> response =
-                                    ofWrite(responses.of(delete, deleted));
+                                    ofWrite(
+                                            respond(
+                                                    spooled,
+                                                    responses -> responses.of(delete, deleted)));
                             return deleted.isFinished()
                                     ? response
                                     : routes.awaitDeletion().thenCompose(done -> response);
                         });
     }
 
-    CompletableFuture<TxnResponse> txn(TxnRequest request, BooleanSupplier hasGivenUp) {
+    CompletableFuture<TxnResponse> txn(
+            TxnRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
         Request.Txn txn = KvRequests.of(request);
         Function<Result, CompletableFuture<TxnResponse>> respond =
-                result -> responses.of(txn, Errors.unlessRefused(result, Result.Branch.class));
+                result -> {
+                    Result.Branch branch = Errors.unlessRefused(result, Result.Branch.class);
+                    return respond(spooled, responses -> responses.of(txn, branch));
+                };
         if (!KvRequests.isReadOnly(request)) {
             return routes.write(txn, hasGivenUp)
                     .thenCompose(result -> ofWrite(respond.apply(result)));

@@ -1,37 +1,34 @@
 package io.quorate.kv.etcd.store;
 
-import io.quorate.kv.etcd.program.Entry;
 import io.quorate.kv.etcd.program.KeySpan;
 import io.quorate.kv.etcd.program.Request;
 import io.quorate.kv.etcd.program.Result;
 import io.quorate.kv.etcd.program.Selection;
 import io.quorate.kv.etcd.v3.DeleteRangeResponse;
-import io.quorate.kv.etcd.v3.KeyValue;
 import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.etcd.v3.ResponseOp;
 import io.quorate.kv.etcd.v3.TxnResponse;
-import io.quorate.kv.protocol.BufferLimit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Builds the responses of the KV service. If the program has returned only the first part of a
- * read, this class reads the rest.
+ * Builds the responses of the KV service to one request. If the program has returned only the first
+ * part of a read, this class reads the rest.
  */
 final class KvResponses {
-
     private final LongReads reads;
     private final Revisions revisions;
+    private final ReplyMemory memory;
 
-    KvResponses(LongReads reads, Revisions revisions) {
+    KvResponses(LongReads reads, Revisions revisions, ReplyMemory memory) {
         this.reads = reads;
         this.revisions = revisions;
+        this.memory = memory;
     }
 
     CompletableFuture<RangeResponse> of(Request.Range range, Result.Part first) {
-        Selection selection = range.selection();
-        return reads.complete(selection, first)
+        return reads.complete(range.selection(), first, memory, RangeResponse.KVS_FIELD_NUMBER)
                 .thenApply(
                         listing -> {
                             RangeResponse.Builder response =
@@ -39,13 +36,7 @@ final class KvResponses {
                                             .setHeader(revisions.header(first.revision()))
                                             .setCount(listing.count())
                                             .setMore(listing.hasMore());
-                            for (Entry entry : listing.entries()) {
-                                KeyValue.Builder kv = Messages.keyValue(entry);
-                                response.addKvs(
-                                        selection.detail() == Selection.Detail.KEYS
-                                                ? kv.clearValue()
-                                                : kv);
-                            }
+                            listing.keyValues().addTo(response, response::addAllKvs);
                             return response.build();
                         });
     }
@@ -58,11 +49,15 @@ final class KvResponses {
         }
         return reads.complete(
                         Selection.of(KeySpan.of(put.key()), Selection.Detail.VALUES),
-                        stored.previous().get())
+                        stored.previous().get(),
+                        memory,
+                        PutResponse.PREV_KV_FIELD_NUMBER)
                 .thenApply(
                         previous -> {
-                            previous.entries()
-                                    .forEach(entry -> response.setPrevKv(Messages.keyValue(entry)));
+                            previous.keyValues()
+                                    .addTo(
+                                            response,
+                                            atMostOne -> atMostOne.forEach(response::setPrevKv));
                             return response.build();
                         });
     }
@@ -71,7 +66,11 @@ final class KvResponses {
         Result.Part before = deleted.before();
         Selection.Detail detail =
                 delete.wantsPrevious() ? Selection.Detail.VALUES : Selection.Detail.COUNT;
-        return reads.complete(Selection.of(delete.span(), detail), before)
+        return reads.complete(
+                        Selection.of(delete.span(), detail),
+                        before,
+                        memory,
+                        DeleteRangeResponse.PREV_KVS_FIELD_NUMBER)
                 .thenApply(
                         listing -> {
                             long revision =
@@ -82,9 +81,7 @@ final class KvResponses {
                                     DeleteRangeResponse.newBuilder()
                                             .setHeader(revisions.header(revision))
                                             .setDeleted(listing.count());
-                            listing.entries()
-                                    .forEach(
-                                            entry -> response.addPrevKvs(Messages.keyValue(entry)));
+                            listing.keyValues().addTo(response, response::addAllPrevKvs);
                             return response.build();
                         });
     }
@@ -99,24 +96,15 @@ final class KvResponses {
                 TxnResponse.newBuilder()
                         .setHeader(revisions.header(branch.revision()))
                         .setSucceeded(branch.succeeded());
-        BufferLimit.Share share = reads.openShare();
         CompletableFuture<?> done = CompletableFuture.completedFuture(null);
         for (int i = 0; i < operations.size(); i++) {
             Request.Operation operation = operations.get(i);
             Result result = branch.results().get(i);
             done =
                     done.thenCompose(before -> of(operation, result))
-                            .thenAccept(op -> add(op, response, share));
+                            .thenAccept(response::addResponses);
         }
-        return done.whenComplete((all, failure) -> share.close())
-                .thenApply(all -> response.build());
-    }
-
-    private static void add(ResponseOp op, TxnResponse.Builder response, BufferLimit.Share share) {
-        if (!share.tryAdd(op.getSerializedSize())) {
-            throw Errors.replyTooLarge();
-        }
-        response.addResponses(op);
+        return done.thenApply(all -> response.build());
     }
 
     private CompletableFuture<ResponseOp> of(Request.Operation operation, Result result) {

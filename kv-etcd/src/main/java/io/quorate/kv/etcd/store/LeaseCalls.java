@@ -1,5 +1,6 @@
 package io.quorate.kv.etcd.store;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
 import io.quorate.kv.etcd.program.Request;
 import io.quorate.kv.etcd.program.Result;
@@ -13,6 +14,7 @@ import io.quorate.kv.etcd.v3.LeaseRevokeResponse;
 import io.quorate.kv.etcd.v3.LeaseStatus;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveRequest;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveResponse;
+import io.quorate.kv.protocol.BufferLimit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -22,8 +24,10 @@ final class LeaseCalls {
 
     private final Routes routes;
     private final Revisions revisions;
+    private final BufferLimit buffers;
 
-    LeaseCalls(Routes routes, Revisions revisions) {
+    LeaseCalls(Routes routes, Revisions revisions, BufferLimit buffers) {
+        this.buffers = buffers;
         this.routes = routes;
         this.revisions = revisions;
     }
@@ -78,55 +82,73 @@ final class LeaseCalls {
                 : Optional.of(Errors.unlessRefused(result, Result.Lease.class));
     }
 
-    CompletableFuture<LeaseTimeToLiveResponse> timeToLive(LeaseTimeToLiveRequest request) {
-        return inspect(
-                LeaseTimeToLiveResponse.newBuilder().setID(request.getID()),
-                request.getKeys() ? Optional.of(Bytes.EMPTY) : Optional.empty());
+    CompletableFuture<LeaseTimeToLiveResponse> timeToLive(
+            LeaseTimeToLiveRequest request, SpooledReply spooled) {
+        Optional<Bytes> firstKey = request.getKeys() ? Optional.of(Bytes.EMPTY) : Optional.empty();
+        return ReplyMemory.build(
+                buffers,
+                spooled,
+                memory ->
+                        inspect(
+                                request.getID(),
+                                firstKey,
+                                new ReplyItems<>(
+                                        memory, LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER)));
     }
 
     private CompletableFuture<LeaseTimeToLiveResponse> inspect(
-            LeaseTimeToLiveResponse.Builder response, Optional<Bytes> firstKey) {
-        return routes.read(new Request.Inspect(response.getID(), firstKey), firstKey.isEmpty())
+            long id, Optional<Bytes> firstKey, ReplyItems<ByteString> keys) {
+        return routes.read(new Request.Inspect(id, firstKey), firstKey.isEmpty())
                 .thenApply(LeaseCalls::leaseIn)
                 .thenCompose(
                         found -> {
-                            Result.Lease lease =
-                                    found.orElse(Result.Lease.of(response.getID(), -1, 0));
-                            if (found.isEmpty()) {
-                                response.clearKeys();
+                            Result.Lease lease = found.orElse(Result.Lease.of(id, -1, 0));
+                            keys.add(lease.keys().stream().map(Messages::proto).toList());
+                            if (lease.nextKey().isPresent()) {
+                                return inspect(id, lease.nextKey(), keys);
                             }
-                            lease.keys().forEach(key -> response.addKeys(Messages.proto(key)));
-                            response.setHeader(revisions.header())
-                                    .setTTL(lease.secondsLeft())
-                                    .setGrantedTTL(lease.seconds());
-                            return lease.nextKey().isPresent()
-                                    ? inspect(response, lease.nextKey())
-                                    : CompletableFuture.completedFuture(response.build());
+                            LeaseTimeToLiveResponse.Builder response =
+                                    LeaseTimeToLiveResponse.newBuilder()
+                                            .setHeader(revisions.header())
+                                            .setID(id)
+                                            .setTTL(lease.secondsLeft())
+                                            .setGrantedTTL(lease.seconds());
+                            if (found.isPresent()) {
+                                keys.addTo(response, response::addAllKeys);
+                            }
+                            return CompletableFuture.completedFuture(response.build());
                         });
     }
 
-    CompletableFuture<LeaseLeasesResponse> list() {
-        return list(LeaseLeasesResponse.newBuilder(), 0);
+    CompletableFuture<LeaseLeasesResponse> list(SpooledReply spooled) {
+        return ReplyMemory.build(
+                buffers,
+                spooled,
+                memory ->
+                        list(0, new ReplyItems<>(memory, LeaseLeasesResponse.LEASES_FIELD_NUMBER)));
     }
 
     private CompletableFuture<LeaseLeasesResponse> list(
-            LeaseLeasesResponse.Builder response, long first) {
+            long first, ReplyItems<LeaseStatus> leases) {
         return routes.read(new Request.ListLeases(first), false)
                 .thenCompose(
                         result -> {
                             Result.LeaseIds page =
                                     Errors.unlessRefused(result, Result.LeaseIds.class);
-                            page.ids()
-                                    .forEach(
-                                            id ->
-                                                    response.addLeases(
-                                                            LeaseStatus.newBuilder().setID(id)));
+                            leases.add(page.ids().stream().map(LeaseCalls::status).toList());
                             long next =
                                     page.hasMore() ? page.ids().get(page.ids().size() - 1) + 1 : 0;
-                            return next != 0
-                                    ? list(response, next)
-                                    : CompletableFuture.completedFuture(
-                                            response.setHeader(revisions.header()).build());
+                            if (next != 0) {
+                                return list(next, leases);
+                            }
+                            LeaseLeasesResponse.Builder response =
+                                    LeaseLeasesResponse.newBuilder().setHeader(revisions.header());
+                            leases.addTo(response, response::addAllLeases);
+                            return CompletableFuture.completedFuture(response.build());
                         });
+    }
+
+    private static LeaseStatus status(long id) {
+        return LeaseStatus.newBuilder().setID(id).build();
     }
 }

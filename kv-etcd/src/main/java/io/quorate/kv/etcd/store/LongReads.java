@@ -5,7 +5,7 @@ import io.quorate.kv.etcd.program.Place;
 import io.quorate.kv.etcd.program.Request;
 import io.quorate.kv.etcd.program.Result;
 import io.quorate.kv.etcd.program.Selection;
-import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.etcd.v3.KeyValue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,35 +20,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class LongReads {
 
-    /** The heap overhead of one entry, counting both the decoded entry and its protobuf message. */
-    private static final int ENTRY_OVERHEAD_BYTES = 160;
-
     private final Routes routes;
     private final RangeCounts counts;
-    private final BufferLimit buffers;
+    private final Sorts sorts;
 
-    LongReads(Routes routes, RangeCounts counts, BufferLimit buffers) {
+    LongReads(Routes routes, RangeCounts counts, Sorts sorts) {
         this.routes = routes;
         this.counts = counts;
-        this.buffers = buffers;
+        this.sorts = sorts;
     }
 
-    /**
-     * Opens a share of the node's memory budget for clients, for a reply that is being built. Its
-     * eviction callback does nothing, since the read ends without waiting for the client.
-     */
-    BufferLimit.Share openShare() {
-        return buffers.open(() -> {});
-    }
-
-    CompletableFuture<Listing> complete(Selection selection, Result.Part first) {
-        if (first.next().isEmpty()) {
-            return CompletableFuture.completedFuture(
-                    Listing.of(selection, first.entries(), first.count(), first.matches()));
-        }
-        Reading reading = new Reading(selection);
+    /** Collects the result of a read for the field with the given number. */
+    CompletableFuture<Listing> complete(
+            Selection selection, Result.Part first, ReplyMemory memory, int field) {
+        boolean needsSort = !selection.isInKeyOrder() && first.next().isPresent();
+        Reading reading =
+                new Reading(
+                        selection,
+                        new ReplyItems<>(memory, field),
+                        needsSort ? sorts.new Sort(selection, memory) : null);
         reading.add(first);
-        return reading.result.whenComplete((listing, failure) -> reading.share.close());
+        return reading.result;
     }
 
     /**
@@ -100,28 +92,36 @@ final class LongReads {
 
     private final class Reading {
         final CompletableFuture<Listing> result = new CompletableFuture<>();
-        final BufferLimit.Share share = openShare();
         private final Selection selection;
-        private final List<Entry> entries = new ArrayList<>();
+        private final ReplyItems<KeyValue> out;
+
+        /** Null if the entries arrive in the order of the result. */
+        private final Sorts.@Nullable Sort sort;
+
         private long count;
         private long matches;
+        private long taken;
 
-        Reading(Selection selection) {
+        Reading(Selection selection, ReplyItems<KeyValue> out, Sorts.@Nullable Sort sort) {
             this.selection = selection;
+            this.out = out;
+            this.sort = sort;
         }
 
         void add(Result.Part part) {
             count += part.count();
             matches += part.matches();
-            entries.addAll(part.entries());
-            if (!share.tryAdd(heapBytes(part.entries()) - trim(part.next().isEmpty()))) {
-                result.completeExceptionally(Errors.replyTooLarge());
+            if (sort == null) {
+                take(part.entries());
+            } else {
+                sort.add(part.entries());
+            }
+            if (part.next().isEmpty() && sort != null) {
+                finishAfter(sort.finish(this::take).thenApply(sorted -> 0L));
             } else if (part.next().isEmpty()) {
                 finish(0);
             } else if (selection.isSettledBy(matches)) {
-                counts.count(selection.span().from(part.next().get()), part.place())
-                        .thenAccept(this::finish)
-                        .whenComplete((nothing, failure) -> failWith(failure, result));
+                finishAfter(counts.count(selection.span().from(part.next().get()), part.place()));
             } else {
                 readNext(
                         selection.from(part.next().get(), restLimit()),
@@ -131,37 +131,36 @@ final class LongReads {
             }
         }
 
+        private void take(List<Entry> entries) {
+            boolean hasValues = selection.detail() == Selection.Detail.VALUES;
+            List<KeyValue> some = new ArrayList<>(entries.size());
+            for (Entry entry : entries) {
+                if (selection.limit() == 0 || taken < selection.limit()) {
+                    KeyValue.Builder keyValue = Messages.keyValue(entry);
+                    some.add((hasValues ? keyValue : keyValue.clearValue()).build());
+                    taken++;
+                }
+            }
+            out.add(some);
+        }
+
         /**
          * The maximum number of entries to request in the next part of the read. If the read has a
          * limit, this is at least 1, since 0 would mean no limit.
          */
         private long restLimit() {
-            return selection.isInKeyOrder() && selection.limit() > 0
-                    ? Math.max(1, selection.limit() - entries.size())
-                    : selection.limit();
+            return selection.limit() > 0 ? Math.max(1, selection.limit() - taken) : 0;
         }
 
-        /** Sorts and limits the entries as far as needed, and returns the bytes that this frees. */
-        private long trim(boolean isLast) {
-            boolean hasSurplus = selection.limit() > 0 && entries.size() > selection.limit();
-            if (!selection.isInKeyOrder() && (hasSurplus || isLast)) {
-                entries.sort(selection.order());
-            }
-            if (!hasSurplus) {
-                return 0;
-            }
-            List<Entry> surplus = entries.subList((int) selection.limit(), entries.size());
-            long bytes = heapBytes(surplus);
-            surplus.clear();
-            return bytes;
+        private void finishAfter(CompletableFuture<Long> restCount) {
+            restCount
+                    .thenAccept(this::finish)
+                    .whenComplete((nothing, failure) -> failWith(failure, result));
         }
 
         private void finish(long restCount) {
-            result.complete(Listing.of(selection, entries, count + restCount, matches));
+            boolean hasMore = selection.limit() > 0 && matches > selection.limit();
+            result.complete(new Listing(out, count + restCount, hasMore));
         }
-    }
-
-    private static long heapBytes(List<Entry> entries) {
-        return entries.stream().mapToLong(entry -> ENTRY_OVERHEAD_BYTES + entry.bytes()).sum();
     }
 }

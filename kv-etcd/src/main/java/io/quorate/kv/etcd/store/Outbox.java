@@ -9,9 +9,11 @@ final class Outbox {
 
     private static final int OVERHEAD_BYTES = 64;
 
+    private record Queued(WatchResponse response, SpooledReply spooled) {}
+
     private final WatchSink sink;
     private final WatchMemory memory;
-    private final Deque<WatchResponse> queue = new ArrayDeque<>(1);
+    private final Deque<Queued> queue = new ArrayDeque<>(1);
     private long bytes;
 
     Outbox(WatchSink sink, WatchMemory memory) {
@@ -35,10 +37,14 @@ final class Outbox {
 
     /** Sends a response, or queues it. This method ignores the memory limit. */
     void add(WatchResponse response) {
+        add(response, SpooledReply.NONE);
+    }
+
+    void add(WatchResponse response, SpooledReply spooled) {
         if (isIdle()) {
-            sink.send(response);
+            sink.send(response, spooled);
         } else {
-            queue.add(response);
+            queue.add(new Queued(response, spooled));
             count(OVERHEAD_BYTES + (long) response.getSerializedSize());
             flush();
         }
@@ -46,9 +52,9 @@ final class Outbox {
 
     void flush() {
         while (!queue.isEmpty() && sink.isReady()) {
-            WatchResponse response = queue.removeFirst();
-            count(-OVERHEAD_BYTES - (long) response.getSerializedSize());
-            sink.send(response);
+            Queued first = queue.removeFirst();
+            count(-OVERHEAD_BYTES - (long) first.response().getSerializedSize());
+            sink.send(first.response(), first.spooled());
         }
     }
 
@@ -58,6 +64,7 @@ final class Outbox {
     }
 
     void discard() {
+        queue.forEach(unsent -> unsent.spooled().close());
         queue.clear();
         count(-bytes);
     }

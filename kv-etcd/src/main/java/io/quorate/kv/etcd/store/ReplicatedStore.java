@@ -61,9 +61,12 @@ final class ReplicatedStore implements EtcdStore {
         this.loops = loops;
         this.routes = new Routes(node, loops, revisions, buffers);
         LongReads reads =
-                new LongReads(routes, new RangeCounts(loops.scans(), routes::readAtPlace), buffers);
-        this.keys = new KvCalls(routes, reads, revisions, loops.scans());
-        this.leases = new LeaseCalls(routes, revisions);
+                new LongReads(
+                        routes,
+                        new RangeCounts(loops.scans(), routes::readAtPlace),
+                        new Sorts(loops.scans(), buffers));
+        this.keys = new KvCalls(routes, reads, revisions, buffers, loops.scans());
+        this.leases = new LeaseCalls(routes, revisions, buffers);
         this.watches =
                 new Watches(
                         loops.watches(), routes, revisions, buffers, settings.progressInterval());
@@ -116,24 +119,26 @@ final class ReplicatedStore implements EtcdStore {
     }
 
     @Override
-    public CompletableFuture<RangeResponse> range(RangeRequest request) {
-        return checked(request, keys::range);
+    public CompletableFuture<RangeResponse> range(RangeRequest request, SpooledReply spooled) {
+        return checked(request, valid -> keys.range(valid, spooled));
     }
 
     @Override
-    public CompletableFuture<PutResponse> put(PutRequest request, BooleanSupplier hasGivenUp) {
-        return checked(request, valid -> keys.put(valid, hasGivenUp));
+    public CompletableFuture<PutResponse> put(
+            PutRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
+        return checked(request, valid -> keys.put(valid, hasGivenUp, spooled));
     }
 
     @Override
     public CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, BooleanSupplier hasGivenUp) {
-        return checked(request, valid -> keys.deleteRange(valid, hasGivenUp));
+            DeleteRangeRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
+        return checked(request, valid -> keys.deleteRange(valid, hasGivenUp, spooled));
     }
 
     @Override
-    public CompletableFuture<TxnResponse> txn(TxnRequest request, BooleanSupplier hasGivenUp) {
-        return checked(request, valid -> keys.txn(valid, hasGivenUp));
+    public CompletableFuture<TxnResponse> txn(
+            TxnRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
+        return checked(request, valid -> keys.txn(valid, hasGivenUp, spooled));
     }
 
     @Override
@@ -162,13 +167,14 @@ final class ReplicatedStore implements EtcdStore {
 
     @Override
     public CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
-            LeaseTimeToLiveRequest request) {
-        return leases.timeToLive(request);
+            LeaseTimeToLiveRequest request, SpooledReply spooled) {
+        return leases.timeToLive(request, spooled);
     }
 
     @Override
-    public CompletableFuture<LeaseLeasesResponse> leaseLeases(LeaseLeasesRequest request) {
-        return leases.list();
+    public CompletableFuture<LeaseLeasesResponse> leaseLeases(
+            LeaseLeasesRequest request, SpooledReply spooled) {
+        return leases.list(spooled);
     }
 
     @Override

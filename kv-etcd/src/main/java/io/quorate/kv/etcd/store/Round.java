@@ -18,6 +18,7 @@ import java.util.function.BiConsumer;
 final class Round {
 
     private final WatcherIndex index;
+    private final long firstRevision;
     private final long bytesMax;
     private final Map<WatcherIndex.Group, SpanEvents> byGroup = new LinkedHashMap<>();
 
@@ -31,6 +32,7 @@ final class Round {
 
     Round(WatcherIndex index, long firstRevision, long bytesMax) {
         this.index = index;
+        this.firstRevision = firstRevision;
         this.bytesMax = bytesMax;
         this.next =
                 new Request.Events(
@@ -84,6 +86,10 @@ final class Round {
                             .mapToLong(SpanEvents.Shared::heapBytes)
                             .sum();
         }
+    }
+
+    long firstRevision() {
+        return firstRevision;
     }
 
     /** The last revision that was read. */

@@ -179,6 +179,14 @@ final class ServedStream {
         return 0;
     }
 
+    SpooledReply openReply() {
+        return sink.openReply();
+    }
+
+    void send(WatchResponse response, SpooledReply spooled) {
+        outbox.add(response, spooled);
+    }
+
     void park(Watcher watcher) {
         parked.add(watcher);
     }

@@ -94,11 +94,7 @@ final class SpanEvents {
         long bytes = 0;
         for (Shared shared : events) {
             Event event = shared.in(form);
-            boolean isWanted =
-                    event.getType() == Event.EventType.PUT
-                            ? form.wantsPuts()
-                            : form.wantsDeletions();
-            if (!isWanted || revisionOf(event) < firstRevision) {
+            if (!form.wants(event) || revisionOf(event) < firstRevision) {
                 continue;
             }
             if (bytes >= RESPONSE_BYTES
@@ -129,9 +125,7 @@ final class SpanEvents {
         long fragmentBytes = 0;
         for (Event event : events) {
             fragmentBytes += event.getSerializedSize();
-            if (form.acceptsFragments()
-                    && fragmentBytes > EtcdStore.REQUEST_BYTES_MAX
-                    && response.getEventsCount() > 0) {
+            if (form.endsFragment(fragmentBytes) && response.getEventsCount() > 0) {
                 responses.add(response.setFragment(true).build());
                 response.clearEvents();
                 fragmentBytes = event.getSerializedSize();

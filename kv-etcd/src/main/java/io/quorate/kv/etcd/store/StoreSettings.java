@@ -10,12 +10,15 @@ import java.util.List;
  *
  * @param historyAge how long old revisions are kept; zero turns off compaction by age
  * @param historyRevisions how many revisions are kept; 0 turns off compaction by count
+ * @param spoolBytesMax the size of the {@link Spool}
  */
-public record StoreSettings(Duration historyAge, long historyRevisions, Duration progressInterval) {
+public record StoreSettings(
+        Duration historyAge, long historyRevisions, Duration progressInterval, long spoolBytesMax) {
 
     private static final String HISTORY_AGE = "history_age";
     private static final String HISTORY_REVISIONS = "history_revisions";
     private static final String PROGRESS_INTERVAL = "progress_interval";
+    private static final String SPOOL_BYTES = "spool_bytes_max";
 
     public static final StoreSettings DEFAULT =
             new StoreSettings(Duration.ZERO, 0, Duration.ofSeconds(5));
@@ -40,13 +43,25 @@ public record StoreSettings(Duration historyAge, long historyRevisions, Duration
                             DEFAULT.progressInterval,
                             Duration.ofMillis(100),
                             Duration.ofHours(1),
-                            "How often an idle watch with progress_notify gets a progress notification."));
+                            "How often an idle watch with progress_notify gets a progress notification."),
+                    Setting.size(
+                            SPOOL_BYTES,
+                            DEFAULT.spoolBytesMax,
+                            0,
+                            1L << 40,
+                            "The disk space for replies that are too large for the memory, until their clients have read them."));
+
+    /** Settings with the default limits. */
+    public StoreSettings(Duration historyAge, long historyRevisions, Duration progressInterval) {
+        this(historyAge, historyRevisions, progressInterval, 8L << 30);
+    }
 
     /** Reads the values of {@link #ALL}. */
     public static StoreSettings of(Settings values) {
         return new StoreSettings(
                 values.duration(HISTORY_AGE),
                 values.number(HISTORY_REVISIONS),
-                values.duration(PROGRESS_INTERVAL));
+                values.duration(PROGRESS_INTERVAL),
+                values.size(SPOOL_BYTES));
     }
 }

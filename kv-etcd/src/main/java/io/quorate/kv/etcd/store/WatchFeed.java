@@ -30,13 +30,11 @@ final class WatchFeed {
 
     private static final long RETRY_MILLIS = 50;
 
-    private static final String TOO_LARGE =
-            "etcdserver: a revision has more events than this node can send at once; read the keys again, or raise server.buffer_bytes_max";
-
     private final CallLoop loop;
     private final Routes routes;
     private final Revisions revisions;
     private final WatchMemory memory;
+    private final LargeRevisions large;
     private final Consumer<EtcdException> onFailure;
 
     private final AppliedEvents applied = new AppliedEvents();
@@ -69,11 +67,13 @@ final class WatchFeed {
             Routes routes,
             Revisions revisions,
             WatchMemory memory,
+            LargeRevisions large,
             Consumer<EtcdException> onFailure) {
         this.loop = loop;
         this.routes = routes;
         this.revisions = revisions;
         this.memory = memory;
+        this.large = large;
         this.onFailure = onFailure;
     }
 
@@ -289,7 +289,9 @@ final class WatchFeed {
         round.forEach(this::deliver);
         for (Watcher watcher : round.overflownWatchers()) {
             if (watcher.state != Watcher.State.ENDED && watcher.next <= round.lastRevision()) {
-                watcher.stream.cancelAsCompacted(watcher, round.lastRevision() + 1, TOO_LARGE);
+                leave(watcher, Watcher.State.PARKED);
+                watcher.next = Math.max(watcher.next, round.firstRevision());
+                large.serve(watcher, round.lastRevision(), () -> park(watcher));
             }
         }
     }
@@ -300,8 +302,12 @@ final class WatchFeed {
         if (unsent != 0) {
             leave(watcher, Watcher.State.PARKED);
             watcher.next = unsent;
-            watcher.stream.park(watcher);
-            blocked.add(watcher.stream);
+            park(watcher);
         }
+    }
+
+    private void park(Watcher watcher) {
+        watcher.stream.park(watcher);
+        blocked.add(watcher.stream);
     }
 }

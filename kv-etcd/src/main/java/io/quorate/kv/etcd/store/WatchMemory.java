@@ -31,9 +31,9 @@ final class WatchMemory {
         this.share = buffers.open(() -> {});
     }
 
-    /** The most memory that the events of one revision may take. */
+    /** The most memory that the events of one revision may take in a {@link Round}. */
     long revisionBytesMax() {
-        return buffers.bytesMax() / 2;
+        return buffers.bytesMax() / 4;
     }
 
     /**

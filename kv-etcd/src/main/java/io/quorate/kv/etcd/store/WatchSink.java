@@ -16,6 +16,16 @@ public interface WatchSink {
 
     void send(WatchResponse response);
 
+    /** Begins a response that may be too large for the memory. */
+    default SpooledReply openReply() {
+        return SpooledReply.NONE;
+    }
+
+    /** Sends a response that {@link #openReply} has begun, and closes {@code spooled} later. */
+    default void send(WatchResponse response, SpooledReply spooled) {
+        send(response);
+    }
+
     /** The store has ended the stream; nothing follows. */
     void fail(EtcdException failure);
 }

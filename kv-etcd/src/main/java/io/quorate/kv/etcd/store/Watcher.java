@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd.store;
 
 import io.quorate.kv.etcd.program.KeySpan;
+import io.quorate.kv.etcd.v3.Event;
 import io.quorate.kv.etcd.v3.WatchCreateRequest;
 
 /** One watch. Used only on the watch loop. */
@@ -10,7 +11,9 @@ final class Watcher {
     enum State {
         /** The watcher waits to catch up from the store, or to become live. */
         WAITING,
-        /** The watcher is paused, because its stream has no room for more events. */
+        /**
+         * The watcher is paused: its stream has no room for more events, or a revision is large.
+         */
         PARKED,
         /** The watcher is up to date: it has received all events up to the feed's revision. */
         LIVE,
@@ -22,7 +25,18 @@ final class Watcher {
             boolean wantsPuts,
             boolean wantsDeletions,
             boolean wantsPrevious,
-            boolean acceptsFragments) {}
+            boolean acceptsFragments) {
+        boolean wants(Event event) {
+            return event.getType() == Event.EventType.PUT ? wantsPuts : wantsDeletions;
+        }
+
+        /** Whether a response must end before the event with which it would have this size. */
+        boolean endsFragment(long bytes) {
+            return acceptsFragments && bytes > FRAGMENT_BYTES_MAX;
+        }
+    }
+
+    private static final int FRAGMENT_BYTES_MAX = 3 << 19;
 
     /** The heap size of a watcher and its index entries, excluding its keys. */
     private static final int OVERHEAD_BYTES = 384;

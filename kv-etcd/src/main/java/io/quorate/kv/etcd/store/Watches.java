@@ -70,7 +70,14 @@ final class Watches implements TableListener {
         this.routes = routes;
         this.revisions = revisions;
         this.memory = new WatchMemory(buffers);
-        this.feed = new WatchFeed(loop, routes, revisions, memory, this::failStreams);
+        this.feed =
+                new WatchFeed(
+                        loop,
+                        routes,
+                        revisions,
+                        memory,
+                        new LargeRevisions(loop, routes, revisions, buffers),
+                        this::failStreams);
         this.progressNanos = progressInterval.toNanos();
         this.notifiedNanos = loop.nanoTime();
     }

@@ -272,7 +272,7 @@ class WatchTest {
     void laterProgressRequestsDoNotPutOffTheAnswerAtANodeThatLags() {
         Revisions revisions = new Revisions();
         WatchMemory memory = new WatchMemory(node.buffers);
-        WatchFeed feed = new WatchFeed(node, null, revisions, memory, error -> {});
+        WatchFeed feed = new WatchFeed(node, null, revisions, memory, null, error -> {});
         RecordedStream client = new RecordedStream(node);
         ServedStream stream = new ServedStream(client, feed, memory, revisions);
 

@@ -1,0 +1,63 @@
+package io.quorate.kv.etcd.store;
+
+import com.google.protobuf.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects one list of a reply: on the heap, or in the {@link Spool} once the heap is too small for
+ * it.
+ *
+ * @param <T> a message, or {@link ByteString}
+ */
+final class ReplyItems<T> {
+    /** What an item takes on the heap beside its encoded size. */
+    static final int OVERHEAD_BYTES = 160;
+
+    private final ReplyMemory memory;
+    private final int field;
+    private List<T> held = new ArrayList<>();
+    private long heldBytes;
+    private @Nullable SpooledList spooled;
+
+    /**
+     * @param field the number of the list's field in its message
+     */
+    ReplyItems(ReplyMemory memory, int field) {
+        this.memory = memory;
+        this.field = field;
+    }
+
+    /** Appends items, or throws an {@link EtcdException} if there is no room for them. */
+    void add(List<T> items) {
+        long bytes = 0;
+        for (T item : items) {
+            bytes += SpooledList.encodedSize(field, item);
+        }
+        memory.countItems(bytes);
+        long heapBytes = bytes + (long) OVERHEAD_BYTES * items.size();
+        if (spooled == null && memory.tryHold(heapBytes)) {
+            held.addAll(items);
+            heldBytes += heapBytes;
+            return;
+        }
+        if (spooled == null) {
+            spooled = memory.spooled().newList(field);
+            spooled.add(held);
+            held = List.of();
+            memory.release(heldBytes);
+        }
+        spooled.add(items);
+    }
+
+    /** Completes a message with the items: through {@code setter}, or as a spooled list. */
+    void addTo(Message.Builder message, Consumer<List<T>> setter) {
+        if (spooled == null) {
+            setter.accept(held);
+        } else {
+            memory.spooled().mark(message, spooled);
+        }
+    }
+}
