@@ -29,6 +29,11 @@ public interface BatchProgram extends KvProgram {
      */
     List<Bytes> split(Bytes reply, List<Integer> counts);
 
+    /** The largest reply of a query. It changes no state, so versions need not agree on it. */
+    default int queryReplyBytesMax() {
+        return ProgramContext.REPLY_BYTES_MAX;
+    }
+
     /** Implements {@link #split} for a reply that has one result for each request that has run. */
     static <R> List<Bytes> shares(
             List<R> results, List<Integer> counts, Function<List<R>, Bytes> encoder) {

@@ -6,6 +6,7 @@ import io.quorate.kv.KvException;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.ProgramId;
+import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.PlainTable;
@@ -76,10 +77,14 @@ record ProgramRun(
 
     private Bytes checked(Bytes reply) {
         draft.charges().requireUninterrupted();
+        int bytesMax =
+                isQuery() && program instanceof BatchProgram batch
+                        ? batch.queryReplyBytesMax()
+                        : REPLY_BYTES_MAX;
         // The reply of a query has room for the largest value with its framing.
-        if (reply.size() > REPLY_BYTES_MAX + (isQuery() ? 1 << 10 : 0)) {
+        if (reply.size() > bytesMax + (isQuery() ? 1 << 10 : 0)) {
             throw new KvException(
-                    new KvError.TooLarge("a program's reply", reply.size(), REPLY_BYTES_MAX));
+                    new KvError.TooLarge("a program's reply", reply.size(), bytesMax));
         }
         if (draft.isWritable()) {
             draft.requireCapacity();

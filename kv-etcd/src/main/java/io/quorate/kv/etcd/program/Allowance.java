@@ -11,6 +11,8 @@ final class Allowance {
     /** The approximate cost of changing a row, in addition to the size of its key and value. */
     private static final int ROW_BYTES = 64;
 
+    private static final int FAR_BYTES = 1 << 20;
+
     private final int scale;
     private final int rowsMax;
     private long rows;
@@ -84,6 +86,11 @@ final class Allowance {
 
     boolean canChange() {
         return changedBytesLeft > 0;
+    }
+
+    /** Whether the changes exceed the allowance by those of thousands of keys. */
+    boolean isFarExceeded() {
+        return changedBytesLeft < -FAR_BYTES;
     }
 
     /**

@@ -63,14 +63,15 @@ final class Deletions {
     }
 
     /**
-     * Deletes a whole span in this run, and leaves the revision unfinished, so that further changes
-     * can be added to it.
+     * Deletes keys of a span, and leaves the revision unfinished, so that further changes can be
+     * added to it. Returns the rest, which the caller must make the deletion in progress.
      */
-    void deleteAtOnce(KeySpan span) {
+    Optional<Head.Deletion> deleteWhile(KeySpan span, BooleanSupplier mayContinue) {
         Optional<Head.Deletion> rest = Optional.of(new Head.Deletion(span, 0));
-        while (rest.isPresent()) {
-            rest = deleteGroup(rest.get(), () -> true);
-        }
+        do {
+            rest = deleteGroup(rest.get(), mayContinue);
+        } while (rest.isPresent() && mayContinue.getAsBoolean());
+        return rest;
     }
 
     /**

@@ -2,9 +2,11 @@ package io.quorate.kv.etcd.program;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.BatchProgram;
+import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Work;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The program {@code etcd}. A call has two arguments: {@link #READ} or {@link #WRITE}, and any
@@ -23,7 +25,13 @@ public final class EtcdProgram implements BatchProgram {
 
     private static final int SCALE = 1_024;
 
+    private static final int NEWEST_VERSION = 2;
+
+    /** Room for the largest value with the one that it has replaced, after a full allowance. */
+    private static final int QUERY_REPLY_BYTES_MAX = 36 << 20;
+
     private final int scale;
+    private final int version;
 
     public EtcdProgram() {
         this(SCALE);
@@ -36,12 +44,34 @@ public final class EtcdProgram implements BatchProgram {
      * @param scale the allowance of a run; 1,024 is the value in production
      */
     public EtcdProgram(int scale) {
+        this(scale, NEWEST_VERSION);
+    }
+
+    private EtcdProgram(int scale, int version) {
         this.scale = scale;
+        this.version = version;
     }
 
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public int version() {
+        return version;
+    }
+
+    @Override
+    public List<KvProgram> earlierVersions() {
+        return IntStream.range(1, version)
+                .<KvProgram>mapToObj(each -> new EtcdProgram(scale, each))
+                .toList();
+    }
+
+    @Override
+    public int queryReplyBytesMax() {
+        return QUERY_REPLY_BYTES_MAX;
     }
 
     @Override
@@ -64,7 +94,7 @@ public final class EtcdProgram implements BatchProgram {
         if (!writes && requests.stream().anyMatch(Request::comparesRanges)) {
             context.work().allow(Work.CALL_STEPS_MAX);
         }
-        return new Run(context, allowance).serve(requests, writes);
+        return new Run(context, allowance, version).serve(requests, writes);
     }
 
     @Override
@@ -83,6 +113,6 @@ public final class EtcdProgram implements BatchProgram {
 
     @Override
     public void wake(ProgramContext context) {
-        new Run(context, Allowance.ofCall(scale)).wake();
+        new Run(context, Allowance.ofCall(scale), version).wake();
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs reads, puts, deletions and transactions. Every reason to refuse a request is checked before
@@ -17,6 +18,10 @@ final class Operations {
     private final LeaseTable leases;
     private final Deletions deletions;
     private final Allowance allowance;
+    private final int version;
+
+    /** What the running transaction has left of its last deletion, for later steps. */
+    private Optional<Head.Deletion> rest = Optional.empty();
 
     /**
      * A transaction with the branch that its conditions have selected, including the branches of
@@ -30,12 +35,14 @@ final class Operations {
             History history,
             LeaseTable leases,
             Deletions deletions,
-            Allowance allowance) {
+            Allowance allowance,
+            int version) {
         this.head = head;
         this.history = history;
         this.leases = leases;
         this.deletions = deletions;
         this.allowance = allowance;
+        this.version = version;
     }
 
     /** Runs a request in a revision of its own. */
@@ -48,12 +55,20 @@ final class Operations {
         if (operation instanceof Request.Txn txn) {
             Choice choice = choose(txn);
             check(choice);
-            result = runBranch(choice);
+            result =
+                    runBranch(
+                            choice,
+                            Fix.STEPS_IN_TRANSACTIONS.isIn(version)
+                                    ? allowance::canChange
+                                    : () -> true);
         } else {
             check(operation);
             result = runChecked(operation);
         }
-        if (head.deletion.isEmpty()) {
+        if (rest.isPresent()) {
+            head.deletion = rest;
+            rest = Optional.empty();
+        } else if (head.deletion.isEmpty()) {
             head.closeRevision();
         }
         return result;
@@ -141,14 +156,36 @@ final class Operations {
         }
     }
 
-    private Result.Branch runBranch(Choice choice) {
+    /**
+     * Runs a branch. Its last deletion may leave a rest if only puts follow, which do not depend on
+     * it: the front end refuses a key that is both put and deleted. Their events then overtake
+     * those of the rest, so that is done only for a large deletion.
+     *
+     * @param lastGoesOn whether a deletion that ends this branch goes on in this run
+     */
+    private Result.Branch runBranch(Choice choice, BooleanSupplier lastGoesOn) {
         Iterator<Choice> nested = choice.nested().iterator();
-        List<Result> results = new ArrayList<>(choice.operations().size());
-        for (Request.Operation operation : choice.operations()) {
-            results.add(
-                    operation instanceof Request.Txn
-                            ? runBranch(nested.next())
-                            : runChecked(operation));
+        List<Request.Operation> operations = choice.operations();
+        int beforePuts = operations.size() - 1;
+        while (beforePuts >= 0 && operations.get(beforePuts) instanceof Request.Put) {
+            beforePuts--;
+        }
+        BooleanSupplier goesOn =
+                beforePuts == operations.size() - 1
+                        ? lastGoesOn
+                        : () -> lastGoesOn.getAsBoolean() || !allowance.isFarExceeded();
+        List<Result> results = new ArrayList<>(operations.size());
+        for (Request.Operation operation : operations) {
+            BooleanSupplier own = results.size() == beforePuts ? goesOn : () -> true;
+            if (operation instanceof Request.Txn) {
+                results.add(runBranch(nested.next(), own));
+            } else if (operation instanceof Request.Delete delete) {
+                Result.Part before = readBefore(delete);
+                rest = deletions.deleteWhile(delete.span(), own);
+                results.add(new Result.Deleted(before, rest.isEmpty()));
+            } else {
+                results.add(runChecked(operation));
+            }
         }
         return new Result.Branch(visible().lastRevision(), choice.succeeded(), results);
     }
@@ -157,11 +194,7 @@ final class Operations {
         if (operation instanceof Request.Put put) {
             return put(put);
         }
-        if (operation instanceof Request.Delete delete) {
-            Result.Part before = readBefore(delete);
-            deletions.deleteAtOnce(delete.span());
-            return new Result.Deleted(before, true);
-        }
+
         Request.Range range = (Request.Range) operation;
         return read(
                 range.selection(),
@@ -169,7 +202,9 @@ final class Operations {
     }
 
     private Result.Part read(Selection selection, Place place) {
-        return new RangeScan(history, allowance, selection).read(place, visible().lastRevision());
+        return new RangeScan(
+                        history, allowance, selection, Fix.LARGE_VALUES_READ_LATER.isIn(version))
+                .read(place, visible().lastRevision());
     }
 
     private Result.Part readBefore(Request.Delete delete) {

@@ -41,7 +41,8 @@ final class Queries {
 
     Result.Part resume(Request.Continue read) {
         requireStored(read.place());
-        return new RangeScan(history, allowance, read.rest()).read(read.place(), head.revision);
+        return new RangeScan(history, allowance, read.rest(), false)
+                .read(read.place(), head.revision);
     }
 
     Result.Segments count(Request.Count request) {

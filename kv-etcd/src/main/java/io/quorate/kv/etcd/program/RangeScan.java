@@ -13,9 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class RangeScan implements History.Visitor {
 
+    private static final int LARGE_VALUE_BYTES = 4 << 20;
+
     private final History history;
     private final Allowance allowance;
     private final Selection selection;
+    private final boolean endsBeforeLargeValue;
     private final List<Entry> entries = new ArrayList<>();
 
     /**
@@ -29,10 +32,15 @@ final class RangeScan implements History.Visitor {
     private int countedRows;
     private Optional<Bytes> next = Optional.empty();
 
-    RangeScan(History history, Allowance allowance, Selection selection) {
+    RangeScan(
+            History history,
+            Allowance allowance,
+            Selection selection,
+            boolean endsBeforeLargeValue) {
         this.history = history;
         this.allowance = allowance;
         this.selection = selection;
+        this.endsBeforeLargeValue = endsBeforeLargeValue;
         boolean competes = !selection.isInKeyOrder() && selection.limit() > 0;
         this.best = competes ? new PriorityQueue<>(selection.order().reversed()) : null;
     }
@@ -51,7 +59,15 @@ final class RangeScan implements History.Visitor {
     @Override
     public boolean visit(Bytes key, Optional<KeyRow> row) {
         boolean isSettled = selection.isSettledBy(matches);
-        if (!allowance.canRead() || (isSettled && countedRows++ == allowance.countedRowsMax())) {
+        boolean isLeftForLater =
+                endsBeforeLargeValue
+                        && !isSettled
+                        && needsValues()
+                        && row.isPresent()
+                        && row.get().valueBytes() > LARGE_VALUE_BYTES;
+        if (!allowance.canRead()
+                || isLeftForLater
+                || (isSettled && countedRows++ == allowance.countedRowsMax())) {
             next = Optional.of(key);
             allowance.chargeReply(key.size());
             return false;
@@ -86,11 +102,13 @@ final class RangeScan implements History.Visitor {
         }
     }
 
+    private boolean needsValues() {
+        return selection.detail() == Selection.Detail.VALUES
+                || selection.sortTarget() == Target.VALUE;
+    }
+
     private Entry load(Bytes key, KeyRow row) {
-        boolean needsValue =
-                selection.detail() == Selection.Detail.VALUES
-                        || selection.sortTarget() == Target.VALUE;
-        Entry entry = needsValue ? history.withValue(key, row) : row.withoutValue(key);
+        Entry entry = needsValues() ? history.withValue(key, row) : row.withoutValue(key);
         allowance.chargeReply(entry.bytes());
         return entry;
     }

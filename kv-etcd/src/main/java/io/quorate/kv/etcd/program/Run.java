@@ -21,7 +21,7 @@ final class Run {
     private final Sweeper sweeper;
     private final Imports imports;
 
-    Run(ProgramContext context, Allowance allowance) {
+    Run(ProgramContext context, Allowance allowance, int version) {
         this.context = context;
         this.meta = context.plainTable("meta");
         this.head = new Head(meta, context.restoredVersion());
@@ -29,7 +29,7 @@ final class Run {
         History history = new History(context, head, allowance);
         LeaseTable table = new LeaseTable(meta, head, allowance);
         this.deletions = new Deletions(head, history, table, allowance);
-        this.operations = new Operations(head, history, table, deletions, allowance);
+        this.operations = new Operations(head, history, table, deletions, allowance, version);
         this.queries = new Queries(head, history, allowance);
         this.leases = new Leases(context, head, table, deletions, allowance);
         this.sweeper = new Sweeper(head, history, allowance, context.timeMillis());

@@ -163,13 +163,30 @@ final class KvCalls {
                 };
         if (!KvRequests.isReadOnly(request)) {
             return routes.write(txn, hasGivenUp)
-                    .thenCompose(result -> ofWrite(respond.apply(result)));
+                    .thenCompose(
+                            result ->
+                                    isFinished(result)
+                                            ? ofWrite(respond.apply(result))
+                                            : routes.awaitDeletion()
+                                                    .thenCompose(
+                                                            done ->
+                                                                    ofWrite(
+                                                                            respond.apply(
+                                                                                    result))));
         }
         boolean isSerializable = KvRequests.isSerializable(request);
         return read(
                 () -> isSerializable ? routes.readStale(txn) : routes.read(txn, false),
                 respond,
                 READ_ATTEMPTS);
+    }
+
+    /** Whether a transaction has left no deletion to later steps. */
+    private static boolean isFinished(Result result) {
+        if (result instanceof Result.Branch branch) {
+            return branch.results().stream().allMatch(KvCalls::isFinished);
+        }
+        return !(result instanceof Result.Deleted deleted) || deleted.isFinished();
     }
 
     CompletableFuture<CompactionResponse> compact(

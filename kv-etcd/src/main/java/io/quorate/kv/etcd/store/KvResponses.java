@@ -7,6 +7,7 @@ import io.quorate.kv.etcd.program.Selection;
 import io.quorate.kv.etcd.v3.DeleteRangeResponse;
 import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeResponse;
+import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.etcd.v3.ResponseOp;
 import io.quorate.kv.etcd.v3.TxnResponse;
 import java.util.List;
@@ -102,9 +103,21 @@ final class KvResponses {
             Result result = branch.results().get(i);
             done =
                     done.thenCompose(before -> of(operation, result))
-                            .thenAccept(response::addResponses);
+                            .thenAccept(op -> add(op, response));
         }
         return done.thenApply(all -> response.build());
+    }
+
+    /** A deletion in steps may have found its first key only after the transaction's reply. */
+    private static void add(ResponseOp op, TxnResponse.Builder response) {
+        ResponseHeader own =
+                op.hasResponseTxn()
+                        ? op.getResponseTxn().getHeader()
+                        : op.getResponseDeleteRange().getHeader();
+        if (own.getRevision() > response.getHeader().getRevision()) {
+            response.setHeader(own);
+        }
+        response.addResponses(op);
     }
 
     private CompletableFuture<ResponseOp> of(Request.Operation operation, Result result) {

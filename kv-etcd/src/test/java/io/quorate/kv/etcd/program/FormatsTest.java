@@ -74,7 +74,8 @@ class FormatsTest {
                     new Request.Compact(7),
                     new Request.AwaitDeletion());
 
-    private final ProgramDriver driver = new ProgramDriver(Programs.of(new EtcdProgram()));
+    private final ProgramDriver driver =
+            new ProgramDriver(Programs.of(new EtcdProgram().earlierVersions().get(0)));
 
     private Bytes call(Bytes kind, Bytes requests) {
         return driver.call(new ProgramCall(EtcdProgram.NAME, List.of(kind, requests)));

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.v3.DeleteRangeRequest;
 import io.quorate.kv.etcd.v3.DeleteRangeResponse;
+import io.quorate.kv.etcd.v3.KeyValue;
 import io.quorate.kv.etcd.v3.PutRequest;
 import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeRequest;
@@ -301,12 +302,44 @@ class KvTest {
     }
 
     @Test
+    void lastDeletionOfATransactionTakesBoundedStepsAndSharesItsRevision() {
+        node.fill("k/", 30_000, "v", 0);
+        long revision = store.header().getRevision();
+        List<Long> seen = new ArrayList<>();
+        node.afterCall =
+                () ->
+                        store.range(prefix("k").setCountOnly(true).build())
+                                .thenAccept(read -> seen.add(read.getCount()));
+        node.callStepsMax = 0;
+
+        TxnResponse response = node.await(txn(put("ka"), delete("k/"), put("kb")));
+
+        assertThat(response.getResponses(1).getResponseDeleteRange().getDeleted())
+                .isEqualTo(30_000);
+        assertThat(response.getHeader().getRevision()).isEqualTo(revision + 1);
+        assertThat(node.range(prefix("k")).getKvsList())
+                .extracting(KeyValue::getModRevision)
+                .containsExactly(revision + 1, revision + 1);
+        assertThat(seen).hasSizeGreaterThan(4).containsOnly(30_000L, 2L);
+        assertThat(node.callStepsMax).isLessThan(STEP_WORK_MAX);
+    }
+
+    @Test
+    void transactionGetsTheRevisionOfAKeyThatALaterStepDeletes() {
+        node.fill("k/", 30_000, "v", 0);
+        node.await(store.deleteRange(deletionOf("k/").build()));
+        long revision = node.put("k/z", "v");
+
+        assertThat(node.await(txn(delete("k/"))).getHeader().getRevision()).isEqualTo(revision + 1);
+    }
+
+    @Test
     void transactionBeyondTheLimitsOfACallFailsAlone() {
         node.fill("k/", 5_000, "v", 0);
         node.callStepsLimit = 1_000_000;
 
         CompletableFuture<TxnResponse> before = txn(put("a"));
-        CompletableFuture<TxnResponse> large = txn(delete("k/"));
+        CompletableFuture<TxnResponse> large = txn(delete("k/"), delete("l/"));
         CompletableFuture<TxnResponse> after = txn(put("b"));
 
         assertThatThrownBy(() -> node.await(large))
