@@ -99,12 +99,19 @@ final class Deletions {
             }
             group.get(i)
                     .row()
-                    .ifPresentOrElse(row -> delete(key, row), () -> allowance.chargeChange(key, 0));
+                    .ifPresentOrElse(
+                            row -> delete(key, row, deletion.lease()),
+                            () -> allowance.chargeChange(key, 0));
         }
         return Optional.empty();
     }
 
-    private void delete(Bytes key, KeyRow row) {
+    private void delete(Bytes key, KeyRow row, long endedLease) {
+        Invariant.check(
+                endedLease == 0 || row.lease() == endedLease,
+                "a lease takes only its own keys with it",
+                endedLease,
+                row.lease());
         history.delete(key, row);
         leases.move(key, row.lease(), 0);
     }

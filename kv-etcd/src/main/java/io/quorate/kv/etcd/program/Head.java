@@ -154,9 +154,29 @@ final class Head {
         if (row.equals(stored)) {
             return false;
         }
+        check();
         meta.put(KEY, row);
         stored = row;
         return true;
+    }
+
+    private void check() {
+        Invariant.check(
+                sweepLimit <= compacted && compacted <= revision,
+                "sweeps stay below the compacted revision, and that below the newest",
+                sweepLimit,
+                compacted);
+        Invariant.check(
+                !Place.startOf(sweepLimit).isBefore(swept),
+                "a sweep ends at its limit",
+                swept.revision(),
+                sweepLimit);
+        Invariant.check(
+                openEvents == 0 || deletion.isPresent() || importToken != 0,
+                "only a deletion or an import leaves a revision open",
+                revision,
+                openEvents);
+        Invariant.check(keys >= 0 && leases >= 0, "counts are not negative", keys, leases);
     }
 
     private Bytes encode() {

@@ -85,7 +85,21 @@ final class History {
     }
 
     private EventRow eventOf(KeyRow row) {
-        return EventRow.decode(events.get(row.place().rowKey()).orElseThrow());
+        Place place = row.place();
+        EventRow event =
+                EventRow.decode(
+                        events.get(place.rowKey())
+                                .orElseThrow(
+                                        () ->
+                                                Invariant.violation(
+                                                        "the event at " + place + " is gone")));
+        Entry entry = event.entry();
+        Invariant.check(
+                entry.version() == row.version() && entry.value().size() == row.valueBytes(),
+                "a key's row describes its event",
+                place.revision(),
+                place.number());
+        return event;
     }
 
     /** The key's first row in {@link #past} that was replaced between the two places, inclusive. */
@@ -145,6 +159,7 @@ final class History {
         Bytes key = entry.key();
         int valueBytes = entry.value().size();
         Place place = new Place(entry.modRevision(), head.openEvents++);
+        checkOrder(place, previous);
         events.put(place.rowKey(), new EventRow(entry, previous).encode());
         keys.put(
                 key,
@@ -165,14 +180,41 @@ final class History {
         head.bytes += key.size() + (long) valueBytes;
     }
 
+    /** An event at an earlier place would overwrite history that clients have seen. */
+    private void checkOrder(Place place, Optional<KeyRow> previous) {
+        Invariant.check(
+                head.importToken != 0 || place.revision() == head.revision + 1,
+                "an event has the next revision",
+                place.revision(),
+                head.revision);
+        if (previous.isPresent()) {
+            Place replaced = previous.get().place();
+            Invariant.check(
+                    replaced.isBefore(place) && !previous.get().isDeletion(),
+                    "an event replaces an earlier, living row",
+                    replaced.revision(),
+                    place.revision());
+        }
+    }
+
     /**
      * Deletes the rows that {@code event} has made obsolete. Only reads of the states before that
      * event would need them.
      */
     void sweep(Place place, EventRow event) {
         Bytes key = event.entry().key();
+        Invariant.check(
+                place.revision() < head.compacted,
+                "only compacted events are swept",
+                place.revision(),
+                head.compacted);
         if (event.previous().isPresent()) {
             KeyRow previous = event.previous().get();
+            Invariant.check(
+                    previous.place().isBefore(place),
+                    "a sweep deletes only what was replaced",
+                    previous.place().revision(),
+                    place.revision());
             if (isInPast(event.entry())) {
                 past.delete(pastKey(key, place));
             }

@@ -204,7 +204,14 @@ final class Leases {
             if (next.millis() > now) {
                 return;
             }
-            LeaseTable.Lease lease = table.find(next.lease()).orElseThrow();
+            LeaseTable.Lease lease =
+                    table.find(next.lease())
+                            .orElseThrow(() -> Invariant.violation("no lease has " + next));
+            Invariant.check(
+                    lease.indexedMillis() == next.millis(),
+                    "a lease has one entry in the index of deadlines",
+                    lease.indexedMillis(),
+                    next.millis());
             if (deadlineOf(lease) > now) {
                 table.reindex(lease, deadlineOf(lease));
             } else {

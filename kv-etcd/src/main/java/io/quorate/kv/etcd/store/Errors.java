@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd.store;
 
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.etcd.program.Invariant;
 import io.quorate.kv.etcd.program.Result;
 import io.quorate.kv.v1.ErrorDetail;
 import java.io.IOException;
@@ -80,6 +81,9 @@ final class Errors {
     static EtcdException of(ErrorDetail why) {
         if (why.getOutcomeUnknown()) {
             return timedOut().withUnknownOutcome();
+        }
+        if (why.getMessage().contains(Invariant.Violation.class.getName())) {
+            return EtcdException.ofServer(EtcdException.Code.INTERNAL, why.getMessage());
         }
         if (why.getCode().startsWith(KvErrorCode.INVALID)) {
             return invalid(

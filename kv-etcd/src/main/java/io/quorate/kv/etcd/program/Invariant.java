@@ -1,0 +1,32 @@
+package io.quorate.kv.etcd.program;
+
+/**
+ * Checks of the stored state, which stay on in production. They read no row, so they change no
+ * charge. Only a bug or a broken store can violate one, never a client.
+ *
+ * <p>A violation is no {@link Refused}: it undoes the whole call with all its requests, and the
+ * node logs it.
+ */
+public final class Invariant {
+    /** A failed check. The error of the call has the name of this class. */
+    public static final class Violation extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        private Violation(String message) {
+            super(message);
+        }
+    }
+
+    private Invariant() {}
+
+    /** Throws unless {@code holds}, with a message that has the rule and two values. */
+    static void check(boolean holds, String rule, long one, long other) {
+        if (!holds) {
+            throw violation(rule + ": " + one + ", " + other);
+        }
+    }
+
+    static Violation violation(String problem) {
+        return new Violation(problem);
+    }
+}
