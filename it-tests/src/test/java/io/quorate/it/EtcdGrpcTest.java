@@ -4,7 +4,9 @@ import static io.quorate.it.EtcdClient.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors;
+import io.quorate.cli.local.LocalClusterConfig;
 import io.quorate.it.EtcdClient.Replies;
 import io.quorate.kv.etcd.v3.EtcdAdmin;
 import io.quorate.kv.etcd.v3.Event;
@@ -17,27 +19,36 @@ import io.quorate.kv.etcd.v3.LockResponse;
 import io.quorate.kv.etcd.v3.MemberListRequest;
 import io.quorate.kv.etcd.v3.MemberListResponse;
 import io.quorate.kv.etcd.v3.NotOffered;
+import io.quorate.kv.etcd.v3.PutRequest;
+import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeRequest;
 import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.etcd.v3.StatusRequest;
 import io.quorate.kv.etcd.v3.StatusResponse;
+import io.quorate.kv.etcd.v3.TxnRequest;
+import io.quorate.kv.etcd.v3.TxnResponse;
 import io.quorate.kv.etcd.v3.WatchResponse;
 import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.server.config.ConfigReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the front end adds to the store: members, status, streams and their ends. */
 @Timeout(120)
@@ -77,7 +88,7 @@ class EtcdGrpcTest {
             StatusResponse status = awaitLeaderAndDecision(client);
             assertThat(status.getHeader().getMemberId()).isEqualTo(2);
             assertThat(status.getHeader().getRevision()).isEqualTo(revision);
-            assertThat(status.getVersion()).isEqualTo("3.5.16");
+            assertThat(status.getVersion()).isEqualTo("3.5.24");
             assertThat(List.of(status.getRaftTerm(), status.getRaftIndex(), status.getDbSize()))
                     .allMatch(number -> number > 0);
             assertThat(status.getLeader()).isBetween(1L, 3L);
@@ -116,6 +127,63 @@ class EtcdGrpcTest {
                     return status.getLeader() != 0 && status.getRaftIndex() > 0;
                 });
         return last.get();
+    }
+
+    @Test
+    void requestsAsLargeAsTheSettingsAllowWorkAtAFollower() throws IOException {
+        try (EtcdCluster cluster =
+                new EtcdCluster(
+                        directory,
+                        "raft",
+                        3,
+                        "etcd.request_bytes_max=9MiB",
+                        "etcd.txn_operations_max=2000")) {
+            cluster.sortLeaderLast();
+            EtcdClient client = cluster.client(0);
+            ByteString value = ByteString.copyFrom(new byte[(9 << 20) - 20]);
+            PutRequest.Builder put =
+                    PutRequest.newBuilder()
+                            .setKey(EtcdClient.bytes("a"))
+                            .setValue(value)
+                            .setPrevKv(true);
+            client.call("KV/Put", put, PutResponse.getDefaultInstance());
+            PutResponse second = client.call("KV/Put", put, PutResponse.getDefaultInstance());
+            assertThat(second.getPrevKv().getValue().size()).isEqualTo(value.size());
+
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            IntStream.range(0, 2_000)
+                    .forEach(
+                            i ->
+                                    txn.addSuccessBuilder()
+                                            .getRequestPutBuilder()
+                                            .setKey(EtcdClient.bytes("k" + i)));
+            client.call("KV/Txn", txn, TxnResponse.getDefaultInstance());
+            assertThat(client.from("a").getKvsCount()).isEqualTo(2_001);
+            assertThatThrownBy(() -> client.put("b", "v".repeat(9 << 20)))
+                    .hasMessageEndingWith("etcdserver: request is too large");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "etcd.request_bytes_max=4MiB, consensus.command_bytes_max must be at least",
+        "etcd.version=3.6, must be three numbers"
+    })
+    void configCheckNamesASettingThatCannotWork(String setting, String problem) throws IOException {
+        LocalClusterConfig cluster =
+                new LocalClusterConfig("test", "raft", "inmemory", "memory", "memory", 1);
+        Path file =
+                Files.writeString(directory.resolve("quorate.toml"), cluster.toml(directory, true));
+        assertThat(
+                        new ConfigReader()
+                                .read(
+                                        file,
+                                        Map.of(),
+                                        List.of("consensus.command_bytes_max=4MiB", setting))
+                                .mistakes())
+                .singleElement()
+                .asString()
+                .contains(problem);
     }
 
     @Test

@@ -66,7 +66,7 @@ class EtcdJsonTest {
                 .send("POST /v3/maintenance/alarm", "", "Connection: close");
         assertThat(json.answer().body()).contains("\"revision\":\"2\"");
         assertThat(json.answer().body())
-                .isEqualTo("{\"etcdserver\":\"3.5.16\",\"etcdcluster\":\"3.5.0\"}");
+                .isEqualTo("{\"etcdserver\":\"3.5.24\",\"etcdcluster\":\"3.5.0\"}");
         assertThat(json.answer())
                 .isEqualTo(new Answer(200, "{\"health\":\"true\",\"reason\":\"\"}"));
         assertThat(withoutHeader(json.answer().body())).isEqualTo("{}");

@@ -56,7 +56,7 @@ class JetcdTest {
                                     .statusMember("http://" + cluster.address(2))
                                     .get()
                                     .getVersion())
-                    .isEqualTo("3.5.16");
+                    .isEqualTo("3.5.24");
         }
     }
 

@@ -38,8 +38,9 @@ final class EtcdFrontEnd implements KvFrontEnd {
     EtcdFrontEnd(FrontEndContext context, KvNode node, EtcdStore store, StoreSettings settings) {
         this.store = store;
         this.spool = Spool.in(node::scratchFolder, settings.spoolBytesMax());
-        this.services = new EtcdServices(node, store, spool, context.tls().isPresent());
-        JsonGateway gateway = new JsonGateway(services, node, context.budget().limits());
+        this.services =
+                new EtcdServices(node, store, spool, settings.version(), context.tls().isPresent());
+        JsonGateway gateway = new JsonGateway(services, node, context.budget().limits(), settings);
         this.server = GrpcFrontEnd.serve(context, new EtcdGrpcApi(services, gateway));
     }
 

@@ -1,6 +1,8 @@
 package io.quorate.kv.etcd;
 
 import io.quorate.api.Setting;
+import io.quorate.api.SettingProblem;
+import io.quorate.api.Settings;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.etcd.store.StoreSettings;
@@ -9,6 +11,7 @@ import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvNode;
 import java.util.List;
+import java.util.Optional;
 
 /** The client protocol {@code etcd}. Its requests run in the program of the same name. */
 public final class EtcdFrontEndProvider implements KvFrontEndProvider {
@@ -33,6 +36,16 @@ public final class EtcdFrontEndProvider implements KvFrontEndProvider {
     @Override
     public List<Setting> settings() {
         return StoreSettings.ALL;
+    }
+
+    @Override
+    public List<SettingProblem> problems(Settings settings) {
+        return StoreSettings.of(settings).problems();
+    }
+
+    @Override
+    public Optional<CommandNeed> commandNeed(Settings settings) {
+        return Optional.of(StoreSettings.of(settings).commandNeed());
     }
 
     @Override

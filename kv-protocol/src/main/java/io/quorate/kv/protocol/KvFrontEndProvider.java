@@ -2,6 +2,9 @@ package io.quorate.kv.protocol;
 
 import io.quorate.api.Provider;
 import io.quorate.api.Providers;
+import io.quorate.api.Settings;
+import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
@@ -39,6 +42,18 @@ public interface KvFrontEndProvider extends Provider {
     /** The protocol's display name. */
     default String title() {
         return name();
+    }
+
+    /**
+     * The size of the command for a protocol's largest request. Internal.
+     *
+     * @param settings the protocol's settings that determine it
+     */
+    record CommandNeed(List<String> settings, int bytes) {}
+
+    /** Empty if the protocol has no limit of its own for requests. Internal. */
+    default Optional<CommandNeed> commandNeed(Settings settings) {
+        return Optional.empty();
     }
 
     /** The port that nodes listen at by default. */

@@ -11,6 +11,7 @@ import io.quorate.api.Settings;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.TransportProvider;
 import io.quorate.kv.KvCommandCodec;
+import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import java.nio.file.Files;
@@ -109,6 +110,7 @@ public final class ConfigReader {
         private final List<String> warnings = new ArrayList<>();
         private final Map<String, String> values = new TreeMap<>();
         private final Set<String> faulty = new TreeSet<>();
+        private final Map<String, String> origins = new TreeMap<>();
         private Map<NodeId, Path> legacyFolders = Map.of();
 
         Reading(ConfigSources sources) {
@@ -142,6 +144,7 @@ public final class ConfigReader {
                             standalone ? address -> Optional.empty() : addressProblem());
 
             sources.members.forEach(table -> members.read(table, loopbackOnly));
+            schema.protocols.forEach(protocol -> fitCommands(protocol, standalone));
             if (standalone) {
                 checkStandalone();
             } else {
@@ -160,7 +163,6 @@ public final class ConfigReader {
                 warnings.addAll(IgnoredSettings.warnings(schema, values, members.members()));
             }
             mistakes.sort(Mistake.IN_READING_ORDER);
-            Map<String, String> origins = new TreeMap<>();
             sources.values.forEach((key, value) -> origins.put(key, value.origin()));
             return new Config(
                     values,
@@ -373,6 +375,44 @@ public final class ConfigReader {
                     .map(KvStoreProvider.class::cast)
                     .map(KvStoreProvider::survivesProcess)
                     .orElse(ifUnknown);
+        }
+
+        /**
+         * Makes room in a command for the largest request of a protocol, if the config sets its
+         * size. A standalone node takes a given limit of commands only as a minimum.
+         */
+        private void fitCommands(KvFrontEndProvider protocol, boolean standalone) {
+            String prefix = ClientProtocols.settingKey(protocol, "");
+            if (!areValid(ConfigSchema.COMMAND_BYTES)
+                    || faulty.stream().anyMatch(key -> key.startsWith(prefix))) {
+                return;
+            }
+            KvFrontEndProvider.CommandNeed need =
+                    protocol.commandNeed(ClientProtocols.settings(protocol, values)).orElse(null);
+            if (need == null) {
+                return;
+            }
+            Optional<String> cause =
+                    need.settings().stream()
+                            .map(prefix::concat)
+                            .filter(sources.values::containsKey)
+                            .findFirst();
+            long command = schema.typed(values).size(ConfigSchema.COMMAND_BYTES);
+            if (sources.values.containsKey(ConfigSchema.COMMAND_BYTES) && !standalone) {
+                cause.filter(key -> command < need.bytes())
+                        .ifPresent(
+                                key ->
+                                        mistake(
+                                                key,
+                                                "contradicts another: %s must be at least %d for the largest request; raise it, or leave it out"
+                                                        .formatted(
+                                                                ConfigSchema.COMMAND_BYTES,
+                                                                need.bytes())));
+            } else if (cause.isPresent() && need.bytes() > KvLimits.DEFAULT.commandBytesMax()) {
+                values.put(
+                        ConfigSchema.COMMAND_BYTES, Long.toString(Math.max(command, need.bytes())));
+                origins.put(ConfigSchema.COMMAND_BYTES, cause.get());
+            }
         }
 
         /** Checks limits against each other, where each is valid by itself. */

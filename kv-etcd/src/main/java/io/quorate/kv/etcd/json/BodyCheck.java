@@ -21,17 +21,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class BodyCheck {
 
-    /** The most JSON values in a body. Each value takes about 100 bytes in the parser's tree. */
-    private static final int VALUES_MAX = 50_000;
+    /** A body may always have this many JSON values. */
+    private static final int VALUES_MIN = 50_000;
+
+    /** What a value takes in the parser's tree. */
+    private static final int VALUE_BYTES = 100;
+
+    /** The values of a comparison and of an operation in each branch. */
+    private static final int VALUES_PER_OPERATION = 20;
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,9}");
 
     private final JsonReader reader;
+    private final int valuesMax;
     private int values;
 
-    private BodyCheck(String body) {
+    private BodyCheck(String body, int valuesMax) {
+        this.valuesMax = valuesMax;
         this.reader = new JsonReader(new StringReader(body));
         reader.setStrictness(Strictness.LENIENT);
+    }
+
+    /** The most values in a body: enough for the largest transaction, if the memory allows. */
+    static int valuesMax(int txnOperationsMax, long bufferBytes) {
+        long wanted = (long) VALUES_PER_OPERATION * txnOperationsMax;
+        return (int) Math.max(VALUES_MIN, Math.min(wanted, bufferBytes / VALUE_BYTES));
     }
 
     /**
@@ -41,8 +55,8 @@ final class BodyCheck {
      * @throws JsonParseException if an enum has no such constant
      * @throws EtcdException if the body has too many values
      */
-    static void run(String body, Descriptor type) throws IOException {
-        BodyCheck check = new BodyCheck(body);
+    static void run(String body, Descriptor type, int valuesMax) throws IOException {
+        BodyCheck check = new BodyCheck(body, valuesMax);
         while (check.reader.peek() != JsonToken.END_DOCUMENT) {
             check.readValue(type, null);
         }
@@ -56,13 +70,13 @@ final class BodyCheck {
      */
     private void readValue(@Nullable Descriptor type, @Nullable FieldDescriptor field)
             throws IOException {
-        if (++values > VALUES_MAX) {
+        if (++values > valuesMax) {
             throw new EtcdException(
                     EtcdException.Code.INVALID_ARGUMENT,
                     EtcdException.requestTooLarge().getMessage()
                             + ": it has more than "
-                            + VALUES_MAX
-                            + " JSON values; split it, or use gRPC");
+                            + valuesMax
+                            + " JSON values; split it, use gRPC, or raise etcd.txn_operations_max and server.buffer_bytes_max");
         }
         JsonToken token = reader.peek();
         if (token == JsonToken.BEGIN_ARRAY) {

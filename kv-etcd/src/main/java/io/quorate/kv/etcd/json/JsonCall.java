@@ -64,10 +64,10 @@ final class JsonCall implements Call {
         this.unread = exchange.connection().new UnreadBytes();
     }
 
-    static void start(EtcdMethod method, Exchange exchange, String body) {
+    static void start(EtcdMethod method, Exchange exchange, String body, int valuesMax) {
         List<Message> requests;
         try {
-            requests = JsonMessages.parse(body, method.request());
+            requests = JsonMessages.parse(body, method.request(), valuesMax);
             if (requests.size() > 1 && !method.takesManyRequests()) {
                 throw new EtcdException(
                         EtcdException.Code.INVALID_ARGUMENT, "this method takes one JSON object");

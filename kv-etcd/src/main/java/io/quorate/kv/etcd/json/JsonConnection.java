@@ -12,7 +12,6 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.quorate.kv.etcd.store.EtcdException;
-import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.grpc.ServedConnection;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.FrontEndLimits;
@@ -38,12 +37,10 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(JsonConnection.class);
 
-    /** Enough for the largest request in base64. */
-    private static final int BODY_BYTES_MAX = 2 * EtcdStore.REQUEST_BYTES_MAX;
-
     private final Channel channel;
     private final ServedConnection served;
     private final FrontEndLimits limits;
+    private final int bodyBytesMax;
     private final BiConsumer<Exchange, String> handler;
 
     /** The parts of pipelined requests that arrived while an earlier request is being handled. */
@@ -58,10 +55,12 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
             Channel channel,
             ServedConnection served,
             FrontEndLimits limits,
+            int bodyBytesMax,
             BiConsumer<Exchange, String> handler) {
         this.channel = channel;
         this.served = served;
         this.limits = limits;
+        this.bodyBytesMax = bodyBytesMax;
         this.handler = handler;
     }
 
@@ -88,7 +87,10 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
             if (refusal != null) {
                 return;
             }
-            if (body.size() + part.readableBytes() > BODY_BYTES_MAX) {
+            if (body.size() + part.readableBytes() > bodyBytesMax) {
+                LOG.warn(
+                        "refuses a body of over {} bytes: see etcd.request_bytes_max",
+                        bodyBytesMax);
                 refuse(EtcdException.requestTooLarge());
             } else if (memory.tryAdd(part.readableBytes())) {
                 body.writeBytes(ByteBufUtil.getBytes(part));

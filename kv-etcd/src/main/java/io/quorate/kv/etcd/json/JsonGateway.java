@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.grpc.Http1Service;
 import io.quorate.kv.grpc.ServedConnection;
 import io.quorate.kv.protocol.FrontEndLimits;
@@ -27,14 +28,25 @@ public final class JsonGateway implements Http1Service {
 
     private static final List<String> PREFIXES = List.of("/v3/", "/v3beta/");
 
+    private static final int BODY_BYTES_MIN = 1 << 20;
+
     private final Map<String, EtcdMethod> byPath = new HashMap<>();
     private final Set<JsonConnection> connections = ConcurrentHashMap.newKeySet();
     private final Pages pages;
     private final FrontEndLimits limits;
+
+    /** Enough for the largest request in base64. */
+    private final int bodyBytesMax;
+
+    private final int valuesMax;
     private volatile boolean closing;
 
-    public JsonGateway(EtcdServices services, KvNode node, FrontEndLimits limits) {
-        this.pages = new Pages(node);
+    public JsonGateway(
+            EtcdServices services, KvNode node, FrontEndLimits limits, StoreSettings settings) {
+        this.pages = new Pages(node, settings.version());
+        this.bodyBytesMax = Math.max(BODY_BYTES_MIN, 2 * settings.requestBytesMax());
+        this.valuesMax =
+                BodyCheck.valuesMax(settings.txnOperationsMax(), limits.bufferedBytesMax());
         this.limits = limits;
         for (EtcdMethod method : services.methods()) {
             for (String prefix : PREFIXES) {
@@ -45,7 +57,8 @@ public final class JsonGateway implements Http1Service {
 
     @Override
     public void serve(Channel channel, ServedConnection served) {
-        JsonConnection connection = new JsonConnection(channel, served, limits, this::handle);
+        JsonConnection connection =
+                new JsonConnection(channel, served, limits, bodyBytesMax, this::handle);
         channel.pipeline()
                 .addLast(new HttpServerCodec(), new HttpServerExpectContinueHandler(), connection);
         connections.add(connection);
@@ -74,7 +87,7 @@ public final class JsonGateway implements Http1Service {
         } else if (closing) {
             exchange.respond(Responses.error(EtcdException.stopped()));
         } else {
-            JsonCall.start(method, exchange, body);
+            JsonCall.start(method, exchange, body, valuesMax);
         }
     }
 

@@ -27,13 +27,13 @@ final class JsonMessages {
      *
      * @throws EtcdException if one of them is not a request of this type
      */
-    static List<Message> parse(String body, Message prototype) {
+    static List<Message> parse(String body, Message prototype, int valuesMax) {
         List<Message> requests = new ArrayList<>();
         if (body.isBlank()) {
             return requests;
         }
         try {
-            BodyCheck.run(body, prototype.getDescriptorForType());
+            BodyCheck.run(body, prototype.getDescriptorForType(), valuesMax);
             JsonStreamParser objects = new JsonStreamParser(body);
             while (objects.hasNext()) {
                 Message.Builder request = prototype.newBuilderForType();

@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.ServingState;
@@ -16,10 +15,8 @@ import java.util.function.Function;
 /** The HTTP endpoints that need no authentication: the version and the health checks. */
 final class Pages {
 
-    /** The reported etcd version, with its patch level set to 0. */
-    private static final String CLUSTER_VERSION = EtcdServices.VERSION.replaceFirst("\\d+$", "0");
-
     private final KvNode node;
+    private final String version;
 
     /**
      * The result of a health check.
@@ -42,8 +39,9 @@ final class Pages {
         }
     }
 
-    Pages(KvNode node) {
+    Pages(KvNode node, String version) {
         this.node = node;
+        this.version = version;
     }
 
     void serve(QueryStringDecoder uri, Exchange exchange) {
@@ -72,10 +70,10 @@ final class Pages {
         check.thenAcceptAsync(result -> exchange.respond(page.apply(result)), exchange.eventLoop());
     }
 
-    private static FullHttpResponse version() {
+    private FullHttpResponse version() {
         JsonObject versions = new JsonObject();
-        versions.addProperty("etcdserver", EtcdServices.VERSION);
-        versions.addProperty("etcdcluster", CLUSTER_VERSION);
+        versions.addProperty("etcdserver", version);
+        versions.addProperty("etcdcluster", version.replaceFirst("\\d+$", "0"));
         return Responses.json(HttpResponseStatus.OK, versions.toString());
     }
 

@@ -28,12 +28,6 @@ import java.util.List;
 /** All methods of etcd's API, as one node serves them. Thread-safe. */
 public final class EtcdServices {
 
-    /**
-     * The version of etcd that the node reports and behaves like. Kubernetes trusts progress
-     * notifications only from 3.5.13 on, and Patroni rejects a version with a suffix.
-     */
-    public static final String VERSION = "3.5.16";
-
     /** The name of the client protocol. */
     public static final String PROTOCOL = "etcd";
 
@@ -47,7 +41,7 @@ public final class EtcdServices {
      *
      * @param tls whether clients connect with TLS, for the members' URLs
      */
-    public EtcdServices(KvNode node, EtcdStore store, Spool spool, boolean tls) {
+    public EtcdServices(KvNode node, EtcdStore store, Spool spool, String version, boolean tls) {
         Access access = new Access(node);
         this.store = store;
         this.spool = spool;
@@ -57,7 +51,7 @@ public final class EtcdServices {
         addLeases(table);
         addLocks(table, new Locks(store));
         addElections(table, new Elections(store));
-        new NodeMethods(node, store, access, tls).addTo(table);
+        new NodeMethods(node, store, access, version, tls).addTo(table);
         UnofferedMethods.addTo(table);
         this.methods = table.methods();
     }

@@ -44,12 +44,14 @@ final class NodeMethods {
     private final KvNode node;
     private final EtcdStore store;
     private final Access access;
+    private final String version;
     private final String scheme;
 
-    NodeMethods(KvNode node, EtcdStore store, Access access, boolean tls) {
+    NodeMethods(KvNode node, EtcdStore store, Access access, String version, boolean tls) {
         this.node = node;
         this.store = store;
         this.access = access;
+        this.version = version;
         this.scheme = tls ? "https://" : "http://";
     }
 
@@ -136,7 +138,7 @@ final class NodeMethods {
         StatusResponse.Builder response =
                 StatusResponse.newBuilder()
                         .setHeader(header)
-                        .setVersion(EtcdServices.VERSION)
+                        .setVersion(version)
                         .setDbSize(bytes)
                         .setDbSizeInUse(bytes)
                         .setLeader(status.getLeader())

@@ -45,9 +45,6 @@ import java.util.function.BooleanSupplier;
  */
 public interface EtcdStore extends AutoCloseable {
 
-    /** The maximum size of a request. */
-    int REQUEST_BYTES_MAX = 3 << 19;
-
     /** For the writes of a caller that never gives up. */
     BooleanSupplier PATIENT = () -> false;
 

@@ -38,18 +38,21 @@ final class KvCalls {
     private final BufferLimit buffers;
     private final Revisions revisions;
     private final CallLoop loop;
+    private final int operationsMax;
 
     KvCalls(
             Routes routes,
             LongReads reads,
             Revisions revisions,
             BufferLimit buffers,
-            CallLoop loop) {
+            CallLoop loop,
+            int operationsMax) {
         this.routes = routes;
         this.reads = reads;
         this.buffers = buffers;
         this.revisions = revisions;
         this.loop = loop;
+        this.operationsMax = operationsMax;
     }
 
     private <R> CompletableFuture<R> respond(
@@ -155,7 +158,7 @@ final class KvCalls {
 
     CompletableFuture<TxnResponse> txn(
             TxnRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
-        Request.Txn txn = KvRequests.of(request);
+        Request.Txn txn = KvRequests.of(request, operationsMax);
         Function<Result, CompletableFuture<TxnResponse>> respond =
                 result -> {
                     Result.Branch branch = Errors.unlessRefused(result, Result.Branch.class);

@@ -15,36 +15,71 @@ import io.quorate.kv.etcd.v3.RangeRequest;
 import io.quorate.kv.etcd.v3.RequestOp;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Validates the requests of the KV service, and converts them to the program's requests. */
 final class KvRequests {
 
-    private static final int OPERATIONS_MAX = 128;
+    private static final Logger LOG = LoggerFactory.getLogger(KvRequests.class);
 
-    /** The keys that a list of operations may put and delete. */
-    private record Writes(TreeSet<Bytes> puts, List<KeySpan> deletions) {
+    /**
+     * The keys that a list of operations may put and delete.
+     *
+     * @param deletions disjoint spans, as their {@link KeySpan#end} by their first key
+     */
+    private record Writes(TreeSet<Bytes> puts, TreeMap<Bytes, Bytes> deletions) {
         Writes() {
-            this(new TreeSet<>(), new ArrayList<>());
+            this(new TreeSet<>(), new TreeMap<>());
         }
 
-        boolean deletesKeyOf(Writes other) {
-            return !other.puts.isEmpty()
-                    && !deletions.isEmpty()
-                    && deletions.stream()
-                            .anyMatch(
-                                    span -> {
-                                        Bytes put = other.puts.ceiling(span.key());
-                                        return put != null && span.contains(put);
-                                    });
+        /** Takes a time that depends on the size of {@code other} alone, but for a logarithm. */
+        boolean conflictsWith(Writes other) {
+            for (Bytes key : other.puts) {
+                if (puts.contains(key) || deletes(key)) {
+                    return true;
+                }
+            }
+            for (Map.Entry<Bytes, Bytes> span : other.deletions.entrySet()) {
+                Bytes put = puts.ceiling(span.getKey());
+                if (put != null && KeySpan.isBefore(put, span.getValue())) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean deletes(Bytes key) {
+            Map.Entry<Bytes, Bytes> span = deletions.floorEntry(key);
+            return span != null && KeySpan.isBefore(key, span.getValue());
+        }
+
+        void addDeletion(Bytes key, Bytes end) {
+            if (!KeySpan.isBefore(key, end)) {
+                return;
+            }
+            Bytes first = deletes(key) ? deletions.floorKey(key) : key;
+            Bytes joinedEnd = end;
+            Map.Entry<Bytes, Bytes> next;
+            while ((next = deletions.ceilingEntry(first)) != null
+                    && KeySpan.isBefore(next.getKey(), joinedEnd)) {
+                joinedEnd =
+                        KeySpan.compareEnds(next.getValue(), joinedEnd) > 0
+                                ? next.getValue()
+                                : joinedEnd;
+                deletions.remove(next.getKey());
+            }
+            deletions.put(first, joinedEnd);
         }
 
         Writes and(Writes other) {
             puts.addAll(other.puts);
-            deletions.addAll(other.deletions);
+            other.deletions.forEach(this::addDeletion);
             return this;
         }
     }
@@ -121,8 +156,8 @@ final class KvRequests {
                 span(request.getKey(), request.getRangeEnd()), request.getPrevKv());
     }
 
-    static Request.Txn of(TxnRequest request) {
-        Request.Txn txn = txn(request, OPERATIONS_MAX);
+    static Request.Txn of(TxnRequest request, int operationsMax) {
+        Request.Txn txn = txn(request, operationsMax);
         writesOf(txn);
         return txn;
     }
@@ -137,6 +172,8 @@ final class KvRequests {
                         request.getCompareCount(),
                         Math.max(request.getSuccessCount(), request.getFailureCount()));
         if (size > operationsMax) {
+            // Clients compare the error's text, so only the log can name the setting.
+            LOG.warn("refuses a transaction with {} operations: see etcd.txn_operations_max", size);
             throw Errors.invalid("too many operations in txn request");
         }
         List<Condition> conditions = new ArrayList<>(request.getCompareCount());
@@ -209,7 +246,7 @@ final class KvRequests {
         if (operation instanceof Request.Put put) {
             writes.puts().add(put.key());
         } else if (operation instanceof Request.Delete delete) {
-            writes.deletions().add(delete.span());
+            writes.addDeletion(delete.span().key(), delete.span().end());
         }
         return writes;
     }
@@ -218,9 +255,7 @@ final class KvRequests {
         Writes all = new Writes();
         for (Request.Operation operation : branch) {
             Writes own = writesOf(operation);
-            if (!Collections.disjoint(all.puts(), own.puts())
-                    || own.deletesKeyOf(all)
-                    || all.deletesKeyOf(own)) {
+            if (all.conflictsWith(own)) {
                 throw Errors.invalid("duplicate key given in txn request");
             }
             all.and(own);

@@ -45,6 +45,7 @@ final class ReplicatedStore implements EtcdStore {
 
     private final KvNode node;
     private final StoreLoops loops;
+    private final int requestBytesMax;
     private final Revisions revisions = new Revisions();
     private final Routes routes;
     private final KvCalls keys;
@@ -59,13 +60,21 @@ final class ReplicatedStore implements EtcdStore {
     ReplicatedStore(KvNode node, BufferLimit buffers, StoreSettings settings, StoreLoops loops) {
         this.node = node;
         this.loops = loops;
+        this.requestBytesMax = settings.requestBytesMax();
         this.routes = new Routes(node, loops, revisions, buffers);
         LongReads reads =
                 new LongReads(
                         routes,
                         new RangeCounts(loops.scans(), routes::readAtPlace),
                         new Sorts(loops.scans(), buffers));
-        this.keys = new KvCalls(routes, reads, revisions, buffers, loops.scans());
+        this.keys =
+                new KvCalls(
+                        routes,
+                        reads,
+                        revisions,
+                        buffers,
+                        loops.scans(),
+                        settings.txnOperationsMax());
         this.leases = new LeaseCalls(routes, revisions, buffers);
         this.watches =
                 new Watches(
@@ -96,10 +105,15 @@ final class ReplicatedStore implements EtcdStore {
         }
     }
 
-    private static <Q extends Message, R> CompletableFuture<R> checked(
+    private <Q extends Message, R> CompletableFuture<R> checked(
             Q request, Function<Q, CompletableFuture<R>> call) {
         try {
-            if (request.getSerializedSize() > REQUEST_BYTES_MAX) {
+            if (request.getSerializedSize() > requestBytesMax) {
+                // Clients compare the error's text, so only the log can name the setting.
+                LOG.warn(
+                        "refuses a request of {} bytes: etcd.request_bytes_max is {}",
+                        request.getSerializedSize(),
+                        requestBytesMax);
                 throw EtcdException.requestTooLarge();
             }
             return call.apply(request);

@@ -108,7 +108,7 @@ final class ServedStream {
         WatchResponse created = response(watcher.id).setCreated(true).build();
         long revision = created.getHeader().getRevision();
         watcher.next = startRevision == 0 ? revision + 1 : startRevision;
-        watcher.floor = Math.max(revision, watcher.next - 1);
+        watcher.floor = Math.max(revision, startRevision);
         watchers.put(watcher.id, watcher);
         outbox.add(created);
         feed.add(watcher);

@@ -1,7 +1,9 @@
 package io.quorate.kv.etcd.store;
 
 import io.quorate.api.Setting;
+import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.kv.protocol.KvFrontEndProvider;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,14 +13,37 @@ import java.util.List;
  * @param historyAge how long old revisions are kept; zero turns off compaction by age
  * @param historyRevisions how many revisions are kept; 0 turns off compaction by count
  * @param spoolBytesMax the size of the {@link Spool}
+ * @param version the version of etcd that the node reports
  */
 public record StoreSettings(
-        Duration historyAge, long historyRevisions, Duration progressInterval, long spoolBytesMax) {
+        Duration historyAge,
+        long historyRevisions,
+        Duration progressInterval,
+        long spoolBytesMax,
+        int requestBytesMax,
+        int txnOperationsMax,
+        String version) {
 
     private static final String HISTORY_AGE = "history_age";
     private static final String HISTORY_REVISIONS = "history_revisions";
     private static final String PROGRESS_INTERVAL = "progress_interval";
     private static final String SPOOL_BYTES = "spool_bytes_max";
+    private static final String REQUEST_BYTES = "request_bytes_max";
+    private static final String TXN_OPERATIONS = "txn_operations_max";
+    private static final String VERSION = "version";
+
+    /**
+     * The version of etcd that a node behaves like, and the oldest that kubeadm accepts. Kubernetes
+     * trusts progress notifications only from 3.5.13 on.
+     */
+    private static final String VERSION_DEFAULT = "3.5.24";
+
+    /**
+     * A command exceeds its request by at most this for each operation, and {@link #CALL_BYTES}.
+     */
+    private static final int OPERATION_BYTES = 16;
+
+    private static final int CALL_BYTES = 64 << 10;
 
     public static final StoreSettings DEFAULT =
             new StoreSettings(Duration.ZERO, 0, Duration.ofSeconds(5));
@@ -49,11 +74,34 @@ public record StoreSettings(
                             DEFAULT.spoolBytesMax,
                             0,
                             1L << 40,
-                            "The disk space for replies that are too large for the memory, until their clients have read them."));
+                            "The disk space for replies that are too large for the memory, until their clients have read them."),
+                    Setting.size(
+                            REQUEST_BYTES,
+                            DEFAULT.requestBytesMax,
+                            1 << 10,
+                            14 << 20,
+                            "The largest request, as etcd's --max-request-bytes. Unless it is set, consensus.command_bytes_max grows with it."),
+                    Setting.number(
+                            TXN_OPERATIONS,
+                            DEFAULT.txnOperationsMax,
+                            1,
+                            1 << 16,
+                            "The most comparisons of a transaction, and the most operations in each branch, as etcd's --max-txn-ops."),
+                    Setting.text(
+                            VERSION,
+                            DEFAULT.version,
+                            "The version of etcd that the node reports, as three numbers. It does not change what the node does."));
 
     /** Settings with the default limits. */
     public StoreSettings(Duration historyAge, long historyRevisions, Duration progressInterval) {
-        this(historyAge, historyRevisions, progressInterval, 8L << 30);
+        this(
+                historyAge,
+                historyRevisions,
+                progressInterval,
+                8L << 30,
+                3 << 19,
+                128,
+                VERSION_DEFAULT);
     }
 
     /** Reads the values of {@link #ALL}. */
@@ -62,6 +110,25 @@ public record StoreSettings(
                 values.duration(HISTORY_AGE),
                 values.number(HISTORY_REVISIONS),
                 values.duration(PROGRESS_INTERVAL),
-                values.size(SPOOL_BYTES));
+                values.size(SPOOL_BYTES),
+                (int) values.size(REQUEST_BYTES),
+                (int) values.number(TXN_OPERATIONS),
+                values.text(VERSION));
+    }
+
+    /** Patroni rejects a version with a suffix. */
+    public List<SettingProblem> problems() {
+        return version.matches("(0|[1-9]\\d{0,3})(\\.(0|[1-9]\\d{0,3})){2}")
+                ? List.of()
+                : List.of(
+                        new SettingProblem(
+                                VERSION, "must be three numbers, such as " + VERSION_DEFAULT));
+    }
+
+    /** What the largest request needs of the log. */
+    public KvFrontEndProvider.CommandNeed commandNeed() {
+        return new KvFrontEndProvider.CommandNeed(
+                List.of(REQUEST_BYTES, TXN_OPERATIONS),
+                requestBytesMax + OPERATION_BYTES * txnOperationsMax + CALL_BYTES);
     }
 }

@@ -131,6 +131,16 @@ class KvTest {
     }
 
     @Test
+    void putConflictsWithEachOfSeveralOverlappingDeletions() {
+        assertInvalid(
+                txn(delete("ab"), delete("a"), delete("ac"), put("ad")),
+                "duplicate key given in txn request");
+        assertInvalid(
+                txn(delete("a"), delete("ab"), put("ac")), "duplicate key given in txn request");
+        node.await(txn(delete("ab"), delete("ad"), put("ac"), put("ae")));
+    }
+
+    @Test
     void nestedTransactionsShareTheLimitOfOperations() {
         RequestOp[] operations =
                 IntStream.range(0, 128).mapToObj(i -> put("k" + i)).toArray(RequestOp[]::new);

@@ -112,10 +112,10 @@ class WatchTest {
     }
 
     @Test
-    void progressWaitsUntilTheRevisionBeforeTheStartOfAWatch() {
+    void progressWaitsUntilTheStartOfAWatch() {
         RecordedStream client =
                 new RecordedStream(node)
-                        .watch(ofKey("a").setStartRevision(4).setProgressNotify(true))
+                        .watch(ofKey("a").setStartRevision(3).setProgressNotify(true))
                         .request(PROGRESS);
         node.put("b", "v");
         node.pass(Duration.ofSeconds(11));
