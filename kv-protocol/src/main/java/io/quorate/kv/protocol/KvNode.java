@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.v1.StatusReply;
 import java.nio.file.Path;
@@ -44,6 +45,21 @@ public interface KvNode {
     Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what);
 
     KvLimits limits();
+
+    /**
+     * This node's limits of a request to a program. Those of another member may be lower. Internal.
+     */
+    default CallLimits callLimits() {
+        return CallLimits.DEFAULT;
+    }
+
+    /**
+     * The version of the call of a program that this node is applying; 0 if there is none.
+     * Internal.
+     */
+    default long runningCall() {
+        return 0;
+    }
 
     /** The node's status. The members' client addresses are those of this front end's protocol. */
     StatusReply status();

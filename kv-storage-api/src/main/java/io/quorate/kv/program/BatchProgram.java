@@ -15,6 +15,13 @@ import java.util.function.Function;
 public interface BatchProgram extends KvProgram {
 
     /**
+     * Whether each call and query of this version gets its {@link CallLimits} as a first argument.
+     */
+    default boolean takesLimits() {
+        return false;
+    }
+
+    /**
      * The number of requests in the last argument of a call.
      *
      * @throws io.quorate.kv.KvException if they are malformed

@@ -2,6 +2,7 @@ package io.quorate.kv.program;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
+import java.util.List;
 import java.util.Random;
 
 /**
@@ -98,6 +99,23 @@ public interface ProgramContext {
      */
     default void emit(Bytes event) {
         throw new UnsupportedOperationException("this context has no events");
+    }
+
+    /**
+     * Hands bytes to the {@link AttachmentListener}s of the node that runs this, unless the run
+     * fails. So a reply that is too large to be stored or sent reaches its caller from the caller's
+     * own replica. The program must bound the size. Internal.
+     */
+    default void attach(List<Bytes> pieces) {
+        throw new UnsupportedOperationException("this context has no attachments");
+    }
+
+    /**
+     * Replaces the limit on the changes of this run. From now on they count with the heap that they
+     * take, and a write beyond the limit throws {@link CallLimits#tooLarge}. Internal.
+     */
+    default void limitChanges(CallLimits limits) {
+        throw new UnsupportedOperationException("this context cannot limit changes");
     }
 
     /**

@@ -5,6 +5,7 @@ import io.quorate.kv.ColumnFamilies;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Scan;
@@ -27,6 +28,9 @@ final class Draft {
      * reach the size limit.
      */
     private static final int OVERHEAD_BYTES = 32;
+
+    /** What a changed key takes on the heap until it is stored, beside its key and its value. */
+    private static final int HEAP_OVERHEAD_BYTES = 192;
 
     private static final int CACHED_READS_MAX = 4_096;
     private static final int CACHED_BYTES_MAX = 8 << 20;
@@ -57,6 +61,7 @@ final class Draft {
     private long cachedBytes;
     private @Nullable ScanCache scans;
     private final List<Bytes> events = new ArrayList<>();
+    private final List<List<Bytes>> attachments = new ArrayList<>();
 
     /** For each table of a program, the expired keys that were deleted or overwritten. */
     private final Map<String, List<Bytes>> expired = new LinkedHashMap<>();
@@ -64,6 +69,7 @@ final class Draft {
     private long wakeMillis = Keyspace.NEVER;
     private long changedBytes;
     private long changedBytesMax = ProgramContext.CHANGED_BYTES_MAX;
+    private @Nullable CallLimits heapLimits;
     private boolean wasDiscarded;
     private @Nullable RuntimeException storeFailure;
 
@@ -217,7 +223,11 @@ final class Draft {
         Optional<Bytes> replaced = values.put(key, value);
         changedBytes +=
                 sizeOf(value)
-                        + (replaced == null ? OVERHEAD_BYTES + key.size() : -sizeOf(replaced));
+                        + (replaced == null ? overheadBytes() + key.size() : -sizeOf(replaced));
+    }
+
+    private int overheadBytes() {
+        return heapLimits == null ? OVERHEAD_BYTES : HEAP_OVERHEAD_BYTES;
     }
 
     private static long sizeOf(Optional<Bytes> value) {
@@ -235,13 +245,17 @@ final class Draft {
             requireCapacity();
         }
         charges.write(Bytes.EMPTY, event.size());
-        changedBytes += OVERHEAD_BYTES + (long) event.size();
+        changedBytes += overheadBytes() + (long) event.size();
         events.add(event);
         requireCapacityIfLimited();
     }
 
     List<Bytes> events() {
         return events;
+    }
+
+    List<List<Bytes>> attachments() {
+        return attachments;
     }
 
     void noteExpired(String table, Bytes key) {
@@ -266,6 +280,7 @@ final class Draft {
     void discard() {
         families.clear();
         events.clear();
+        attachments.clear();
         expired.clear();
         wakeMillis = Keyspace.NEVER;
         changedBytes = 0;
@@ -289,7 +304,9 @@ final class Draft {
                     new KvError.Invalid("the program writes, so it cannot run as a query"));
         }
         if (changedBytes > changedBytesMax) {
-            throw new KvException(tooManyChanges());
+            throw heapLimits == null
+                    ? new KvException(tooManyChanges())
+                    : heapLimits.tooLarge("what the command writes");
         }
     }
 
@@ -315,6 +332,11 @@ final class Draft {
 
     void limitChanges(long bytesMax) {
         changedBytesMax = bytesMax;
+    }
+
+    void limitChanges(CallLimits limits) {
+        heapLimits = limits;
+        changedBytesMax = limits.bytesMax();
     }
 
     Map<String, Overlay> families() {

@@ -3,6 +3,7 @@ package io.quorate.kv.state;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvStore;
+import io.quorate.kv.program.AttachmentListener;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.program.TableListener;
 import java.util.ArrayList;
@@ -90,6 +91,28 @@ final class ProgramEvents {
                         }
                     }
                 });
+    }
+
+    /** Queues the attachments of a call. */
+    void addAttachments(ProgramRun call, Changes changes) {
+        for (List<Bytes> pieces : call.draft().attachments()) {
+            pieces.forEach(piece -> changes.reserve(piece.size()));
+            pending.add(() -> deliver(call, pieces));
+        }
+    }
+
+    /** Delivers the attachments of a query at once. Any thread may call this. */
+    void deliverAttachments(ProgramRun query) {
+        query.draft().attachments().forEach(pieces -> deliver(query, pieces));
+    }
+
+    private void deliver(ProgramRun run, List<Bytes> pieces) {
+        for (Subscription each : subscriptions) {
+            if (each.program().equals(run.program().name())
+                    && each.listener() instanceof AttachmentListener listener) {
+                call(() -> listener.onAttachment(run.version(), pieces));
+            }
+        }
     }
 
     void deliver() {

@@ -7,6 +7,7 @@ import io.quorate.kv.KvOutcome;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.DeadlineQueries;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
@@ -21,10 +22,14 @@ final class ProgramQueries {
     private final Queries queries;
     private final ProgramVersions versions;
     private final RunFactory runs;
+    private final ProgramEvents events;
+    private volatile CallLimits callLimits = CallLimits.DEFAULT;
 
     private volatile Function<String, Optional<ProgramId>> nextVersions = name -> Optional.empty();
 
-    ProgramQueries(Queries queries, ProgramVersions versions, RunFactory runs) {
+    ProgramQueries(
+            Queries queries, ProgramVersions versions, RunFactory runs, ProgramEvents events) {
+        this.events = events;
         this.queries = queries;
         this.versions = versions;
         this.runs = runs;
@@ -34,6 +39,10 @@ final class ProgramQueries {
         nextVersions = byName;
     }
 
+    void setLimits(CallLimits limits) {
+        callLimits = limits;
+    }
+
     Bytes query(ProgramCall call, KvLimits limits, long nodeMillis) {
         if (DeadlineQueries.includes(call)) {
             return queries.read(state -> DeadlineReader.answer(state, nodeMillis, call));
@@ -41,12 +50,22 @@ final class ProgramQueries {
         KvOutcome outcome =
                 queries.read(
                         state ->
-                                runs.ofQuery(reader(call.program()), state, nodeMillis, limits)
-                                        .outcome(call.arguments()));
+                                outcome(
+                                        runs.ofQuery(
+                                                reader(call.program()), state, nodeMillis, limits),
+                                        call));
         if (outcome instanceof KvOutcome.Rejected rejected) {
             throw new KvException(rejected.error());
         }
         return ((KvOutcome.Replied) outcome).reply();
+    }
+
+    private KvOutcome outcome(ProgramRun run, ProgramCall call) {
+        KvOutcome outcome = run.outcome(callLimits.passTo(run.program(), call.arguments()));
+        if (outcome instanceof KvOutcome.Replied) {
+            events.deliverAttachments(run);
+        }
+        return outcome;
     }
 
     private KvProgram reader(String name) {

@@ -7,6 +7,7 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.BatchProgram;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.PlainTable;
@@ -150,6 +151,16 @@ record ProgramRun(
     @Override
     public void emit(Bytes event) {
         draft.emit(event);
+    }
+
+    @Override
+    public void attach(List<Bytes> pieces) {
+        draft.attachments().add(pieces);
+    }
+
+    @Override
+    public void limitChanges(CallLimits limits) {
+        draft.limitChanges(limits);
     }
 
     @Override

@@ -20,6 +20,7 @@ final class ProgramRunner {
     private final ExpiredKeys expiredKeys;
     private final WakeTimes wakeTimes;
     private final ProgramEvents events;
+    private volatile long runningVersion;
 
     ProgramRunner(
             ProgramVersions versions,
@@ -61,9 +62,16 @@ final class ProgramRunner {
         }
         KvProgram program = Objects.requireNonNull(versions.available().all().get(run.program()));
         ProgramRun context = runs.ofCommand(program, draft, version, groupMillis, run.limits());
+        runningVersion = version;
         KvOutcome outcome = wakes ? wake(context, changes) : context.outcome(run.arguments());
         finish(context, outcome, changes);
+        runningVersion = 0;
         return outcome;
+    }
+
+    /** See {@link ProgramState#runningCall}. Any thread may call this. */
+    long runningVersion() {
+        return runningVersion;
     }
 
     private KvOutcome wake(ProgramRun context, Changes changes) {
@@ -92,6 +100,7 @@ final class ProgramRunner {
         String name = context.program().name();
         expiredKeys.announce(context.version(), draft, context.timeMillis(), changes);
         events.addRows(name, draft);
+        events.addAttachments(context, changes);
         events.add(name, context.version(), draft.events(), changes);
         wakeTimes.set(name, Math.min(wakeTimes.of(name), draft.wakeMillis()), changes);
         transactions.write(context.version(), draft, changes);

@@ -11,6 +11,7 @@ import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.program.Programs;
@@ -53,7 +54,7 @@ public final class ProgramState {
         this.expiredKeys = new ExpiredKeys(versions, runs, transactions, tables, events);
         this.runner =
                 new ProgramRunner(versions, runs, transactions, expiredKeys, wakeTimes, events);
-        this.programQueries = new ProgramQueries(queries, versions, runs);
+        this.programQueries = new ProgramQueries(queries, versions, runs, events);
     }
 
     void load(KvView view) {
@@ -77,6 +78,16 @@ public final class ProgramState {
      */
     public void setNextVersions(Function<String, Optional<ProgramId>> byName) {
         programQueries.setNextVersions(byName);
+    }
+
+    /** Sets the limits of queries. Internal. */
+    public void setQueryLimits(CallLimits limits) {
+        programQueries.setLimits(limits);
+    }
+
+    /** The version of the call of a program that is being applied; 0 if there is none. Internal. */
+    public long runningCall() {
+        return runner.runningVersion();
     }
 
     /** The programs that this node has. */

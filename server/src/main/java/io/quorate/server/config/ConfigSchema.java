@@ -8,6 +8,8 @@ import io.quorate.api.Providers;
 import io.quorate.api.Setting;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.program.CallLimits;
+import io.quorate.kv.program.Work;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -194,7 +196,19 @@ final class ConfigSchema {
                         kv.valueBytesMax(),
                         0,
                         8 << 20,
-                        "The largest value. With the largest key, it must fit into consensus.command_bytes_max."),
+                        "The largest value. With the largest key, it must fit into consensus.command_bytes_max. It applies to Redis clients only if it is set."),
+                Setting.size(
+                        CallLimits.BYTES_SETTING,
+                        0,
+                        0,
+                        ProcessLimits.CALL_BYTES_MAX,
+                        "The memory for each part of one Redis command, transaction or script: its request, its changes, its reply, and the data that it works on. With 0, an eighth of the heap, up to 1 GiB. It is raised to hold two of the largest commands. Writes get the lowest value of all members."),
+                Setting.number(
+                        CallLimits.STEPS_SETTING,
+                        CallLimits.DEFAULT.stepsMax(),
+                        Work.CALL_STEPS_MAX / 8,
+                        1L << 40,
+                        "The work of one Redis command, transaction or script. While a write runs, all other commands wait: roughly a second for each billion steps."),
                 Setting.bool(
                         ALLOW_DOWNGRADE,
                         false,

@@ -10,6 +10,7 @@ import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.program.CallLimits;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -44,6 +45,7 @@ import java.util.TreeMap;
  * @param admin the addresses from which operators may call it
  * @param engineLimits bounds of the engine
  * @param kvLimits bounds of keys and values
+ * @param callLimits bounds of one request to a program
  * @param faultInjection whether it simulates faults on request
  * @param digestInterval the number of positions after which states are compared; 0 for never
  */
@@ -69,6 +71,7 @@ public record NodeConfig(
         AdminAccess admin,
         EngineLimits engineLimits,
         KvLimits kvLimits,
+        CallLimits callLimits,
         boolean faultInjection,
         long digestInterval) {
 

@@ -63,6 +63,7 @@ public final class NodeConfigs {
             Provider provider = part.providers().named(config.text(part.key()));
             settings.put(part, part.given(provider, config.values()));
         }
+        KvLimits sizes = kvLimits(config, typed, mode);
         return new NodeConfig(
                 mode,
                 new ClusterId(config.text(ConfigSchema.CLUSTER)),
@@ -84,7 +85,8 @@ public final class NodeConfigs {
                 config.values(),
                 AdminAccess.of(config.text(ConfigSchema.ADMIN)),
                 engineLimits(typed),
-                kvLimits(config, typed, mode),
+                sizes,
+                ProcessLimits.current().callLimits(config, typed, sizes),
                 typed.bool(ConfigSchema.FAULT_INJECTION),
                 typed.number(ConfigSchema.DIGEST_INTERVAL));
     }

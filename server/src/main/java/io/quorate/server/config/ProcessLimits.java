@@ -3,6 +3,7 @@ package io.quorate.server.config;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.FrontEndLimits;
@@ -34,6 +35,8 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
 
     /** About how often a command is on the heap between a client's request and the store. */
     private static final long COPIES_OF_A_COMMAND = 14;
+
+    static final long CALL_BYTES_MAX = 1_024 * MIB;
 
     private static final long BUFFER_BYTES_MIN = 20 * MIB;
     private static final long HEAP_BYTES_PER_CONNECTION = 128 << 10;
@@ -121,6 +124,17 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
                         - ConnectionLimit.PRIVILEGED_MAX);
     }
 
+    CallLimits callLimits(Config config, Settings settings, KvLimits sizes) {
+        long given = settings.size(CallLimits.BYTES_SETTING);
+        long bytes = given > 0 ? given : Math.min(CALL_BYTES_MAX, heapBytes / 8);
+        return new CallLimits(
+                (int) Math.max(bytes, 2L * sizes.commandBytesMax()),
+                settings.number(CallLimits.STEPS_SETTING),
+                config.origins().containsKey(ConfigSchema.VALUE_BYTES)
+                        ? sizes.valueBytesMax()
+                        : CallLimits.NOT_SET);
+    }
+
     /** Creates the budget that the front ends of a node share. */
     public ClientBudget clientBudget(NodeConfig config) {
         Settings settings = new ConfigSchema().typed(config.values());
@@ -173,6 +187,12 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
                                     heapBytes / MIB,
                                     forCommands / MIB,
                                     ConfigSchema.COMMAND_BYTES));
+        }
+        if (new ConfigSchema().typed(config.values()).size(CallLimits.BYTES_SETTING)
+                > heapBytes / 4) {
+            found.add(
+                    "its heap of %d MiB may run out with the largest Redis commands; give it four times %s, or lower that"
+                            .formatted(heapBytes / MIB, CallLimits.BYTES_SETTING));
         }
         long given = new ConfigSchema().typed(config.values()).number(ConfigSchema.CONNECTIONS);
         if (files < FILES_MIN || connectionsByFiles() < Math.max(given, CONNECTIONS_MIN + 1)) {

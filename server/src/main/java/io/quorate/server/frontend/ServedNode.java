@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
@@ -87,6 +88,16 @@ record ServedNode(
     @Override
     public KvLimits limits() {
         return config.kvLimits();
+    }
+
+    @Override
+    public CallLimits callLimits() {
+        return config.callLimits();
+    }
+
+    @Override
+    public long runningCall() {
+        return group.runningCall();
     }
 
     @Override

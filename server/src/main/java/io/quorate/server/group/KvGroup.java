@@ -96,6 +96,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
         this.node = node;
         this.engine = engine;
         this.store = store;
+        store.programs().setQueryLimits(config.callLimits());
         this.clocks = new Clocks(config.self(), engine, store, peers, scheduler);
         this.database = database(node, engine, store, clocks);
         this.correction =
@@ -229,6 +230,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     @Override
     public void addTo(NodeInfo.Builder info) {
         disks.addTo(info);
+        info.setCallBytesMax(node.config().callLimits().bytesMax());
     }
 
     /** See {@link KvNode#queryLocally}. */
@@ -236,6 +238,11 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
         return database.queryLocally(call, pool == KvNode.QueryPool.WATCHES)
                 .exceptionallyCompose(
                         failure -> CompletableFuture.failedStage(LOCAL_FAILURES.of(failure)));
+    }
+
+    /** See {@link KvNode#runningCall}. */
+    public long runningCall() {
+        return store.programs().runningCall();
     }
 
     /** See {@link KvNode#listen}. */

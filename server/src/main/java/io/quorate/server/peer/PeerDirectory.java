@@ -62,6 +62,7 @@ public final class PeerDirectory {
     private final Map<NodeId, String> clientAddresses = new ConcurrentHashMap<>();
     private final Map<NodeId, Map<String, String>> frontEnds = new ConcurrentHashMap<>();
     private final Map<NodeId, Integer> carriedBytes = new ConcurrentHashMap<>();
+    private final Map<NodeId, Integer> callBytes = new ConcurrentHashMap<>();
     private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
     private final List<BiConsumer<NodeId, Long>> clockListeners = new CopyOnWriteArrayList<>();
 
@@ -153,6 +154,11 @@ public final class PeerDirectory {
                 .map(Member::id)
                 .filter(id -> carriedBytes.getOrDefault(id, payloadBytes) < payloadBytes)
                 .findFirst();
+    }
+
+    /** The memory that a peer has for one call of a program, by its last report; else no limit. */
+    public int callBytesMax(NodeId peer) {
+        return callBytes.getOrDefault(peer, Integer.MAX_VALUE);
     }
 
     /** Whether at least one peer is connected. */
@@ -252,6 +258,9 @@ public final class PeerDirectory {
             carriedBytes.put(
                     peer,
                     Math.max(info.getCarriedBytesMax(), TransportLimits.DEFAULT.payloadBytesMax()));
+        }
+        if (info.getCallBytesMax() > 0) {
+            callBytes.put(peer, info.getCallBytesMax());
         }
         if (isAddress(info.getClientAddress())) {
             clientAddresses.put(peer, info.getClientAddress());

@@ -1,9 +1,12 @@
 package io.quorate.server.program;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
@@ -88,6 +91,19 @@ public final class MemberPrograms {
     private boolean mayUse(ProgramId feature, List<NodeId> members) {
         return allHave(feature, members)
                 && (used.get().containsKey(feature.name()) || peers.allSupport(feature, members));
+    }
+
+    /**
+     * The arguments of a call, with limits that every member can afford if the program takes
+     * limits.
+     */
+    List<Bytes> arguments(
+            ProgramId program, ProgramCall call, CallLimits ofLeader, List<NodeId> members) {
+        CallLimits limits = ofLeader;
+        for (NodeId member : members) {
+            limits = limits.within(peers.callBytesMax(member));
+        }
+        return limits.passTo(own.all().get(program), call.arguments());
     }
 
     boolean allHave(ProgramId program, List<NodeId> members) {

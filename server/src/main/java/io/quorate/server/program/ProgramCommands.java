@@ -1,5 +1,6 @@
 package io.quorate.server.program;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
@@ -9,6 +10,7 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.server.clock.Clocks;
@@ -37,6 +39,7 @@ public final class ProgramCommands {
     private static final long RETRY_MILLIS = 50;
 
     private final KvLimits limits;
+    private final CallLimits callLimits;
 
     /**
      * The most bytes that one call may change. It depends on the heap size, because several copies
@@ -56,6 +59,7 @@ public final class ProgramCommands {
             Clocks clocks,
             Scheduler scheduler) {
         this.limits = config.kvLimits();
+        this.callLimits = config.callLimits();
         long affordable = ProcessLimits.current().scaled(ProgramContext.CHANGED_BYTES_MAX);
         this.changedBytesMax =
                 (int)
@@ -104,7 +108,8 @@ public final class ProgramCommands {
         List<NodeId> ids = MemberPrograms.idsOf(status);
         Optional<ProgramId> program = members.common(call.program(), ids);
         if (program.isPresent() && !clocks.awaitsComparison()) {
-            KvCommand.Run run = new KvCommand.Run(program.get(), call.arguments(), limits, ids);
+            List<Bytes> arguments = members.arguments(program.get(), call, callLimits, ids);
+            KvCommand.Run run = new KvCommand.Run(program.get(), arguments, limits, ids);
             return CompletableFuture.completedFuture(
                     members.mayLimitCalls(ids) ? LimitedCall.of(run, changedBytesMax) : run);
         }

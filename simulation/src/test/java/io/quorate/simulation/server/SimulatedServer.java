@@ -13,6 +13,7 @@ import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.MemoryKvStoreProvider;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
@@ -178,6 +179,7 @@ public final class SimulatedServer implements KvNode {
                 null,
                 limits,
                 KvLimits.DEFAULT,
+                CallLimits.DEFAULT,
                 false,
                 DIGEST_INTERVAL);
     }

@@ -15,9 +15,30 @@ public interface CallLoop extends Executor {
     /** The monotonic clock by which delays are measured. */
     long nanoTime();
 
+    /**
+     * See {@link io.quorate.kv.protocol.KvNode#runningCall}. Calls wait for a long one without a
+     * timeout.
+     */
+    default long runningCall() {
+        return 0;
+    }
+
     /** The loop of an executor that has one thread. */
     static CallLoop of(ScheduledExecutorService executor, LongSupplier nanoTime) {
+        return of(executor, nanoTime, () -> 0);
+    }
+
+    /**
+     * The loop of an executor that has one thread, at a node that reports its {@link #runningCall}.
+     */
+    static CallLoop of(
+            ScheduledExecutorService executor, LongSupplier nanoTime, LongSupplier runningCall) {
         return new CallLoop() {
+            @Override
+            public long runningCall() {
+                return runningCall.getAsLong();
+            }
+
             @Override
             public void execute(Runnable task) {
                 executor.execute(task);

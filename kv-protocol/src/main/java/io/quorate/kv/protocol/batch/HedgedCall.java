@@ -35,6 +35,8 @@ final class HedgedCall<A> {
     private static final Duration ABANDONED_TIMEOUT = Duration.ofSeconds(2);
 
     private static final long HEDGE_DELAY_MILLIS = 500;
+    private static final long LONG_CALL_POLL_MILLIS = 100;
+    private static final Duration LONG_READ_MAX = Duration.ofMinutes(10);
     private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(20));
 
     private static final Set<String> PERMANENT =
@@ -73,7 +75,6 @@ final class HedgedCall<A> {
     private final Attempts<A> call;
     private final boolean writes;
     private final long hedgeDelayMillis;
-    private final long startNanos;
 
     /** How long the call is retried while its outcome is unknown. */
     private final Duration unknownTimeout;
@@ -81,6 +82,11 @@ final class HedgedCall<A> {
     private final CompletableFuture<A> outcome = new CompletableFuture<>();
     private Future<?> timer = CompletableFuture.completedFuture(null);
     private ErrorDetail lastFailure = NO_RESPONSE;
+    private long startNanos;
+
+    /** The call that the node was applying when this one last looked. */
+    private long seenCall;
+
     private int unanswered;
     private int failedAttempts;
     private boolean anyUnknown;
@@ -112,6 +118,14 @@ final class HedgedCall<A> {
         return new HedgedCall<>(loop, call, false, TIMEOUT.toMillis(), TIMEOUT).start();
     }
 
+    /**
+     * As {@link #slow}, for a read that may run beyond the timeout. That then bounds only its
+     * retries.
+     */
+    static <A> CompletionStage<A> longRead(CallLoop loop, Attempts<A> call) {
+        return new HedgedCall<>(loop, call, false, LONG_READ_MAX.toMillis(), TIMEOUT).start();
+    }
+
     /** Runs a write that carries a session id and a sequence number. */
     static <A> CompletionStage<A> write(CallLoop loop, Duration unknownTimeout, Attempts<A> call) {
         return new HedgedCall<>(loop, call, true, HEDGE_DELAY_MILLIS, unknownTimeout).start();
@@ -127,6 +141,10 @@ final class HedgedCall<A> {
     }
 
     private void attempt() {
+        if (waitsForLongCall()) {
+            attemptAfter(LONG_CALL_POLL_MILLIS);
+            return;
+        }
         Duration timeout = isOutcomeUnknown() ? unknownTimeout : TIMEOUT;
         if (elapsedNanos() >= timeout.toNanos()) {
             fail(
@@ -147,6 +165,21 @@ final class HedgedCall<A> {
         unanswered++;
         attemptAfter(hedgeDelayMillis * unanswered);
         call.send().whenCompleteAsync(this::onResponse, loop);
+    }
+
+    /**
+     * Whether the node has been applying one call, such as a long script, since the last look. The
+     * cluster is then busy rather than unreachable: another attempt would only queue up, and the
+     * timeout restarts.
+     */
+    private boolean waitsForLongCall() {
+        long before = seenCall;
+        seenCall = loop.runningCall();
+        if (seenCall == 0 || seenCall != before) {
+            return false;
+        }
+        startNanos = loop.nanoTime();
+        return true;
     }
 
     private void onAbandoned() {

@@ -75,6 +75,11 @@ public final class ProgramCalls {
         return HedgedCall.slow(loop, () -> sendQuery(call));
     }
 
+    /** As {@link #search}, for a query that only its limit of work bounds. */
+    public CompletionStage<ByteString> longSearch(ProgramCall call) {
+        return HedgedCall.longRead(loop, () -> sendQuery(call));
+    }
+
     private CompletionStage<ByteString> sendQuery(ProgramCall call) {
         return service.call(KvMethod.QUERY, QueryRequest.newBuilder().setProgramCall(call).build())
                 .thenApply(QueryReply::getReply);
