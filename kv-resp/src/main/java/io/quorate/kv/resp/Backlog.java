@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The queue of pub/sub messages that a subscriber has not been sent yet, and of the replies that
- * follow them. They are copied into the connection's buffers in small pieces, so that all
- * subscribers share one copy of a queued message.
+ * The queue of pub/sub messages and large replies that a client has not been sent yet, and of the
+ * replies that follow them. They are copied into the connection's buffers in small pieces, so that
+ * all subscribers share one copy of a queued message.
  */
 final class Backlog {
 

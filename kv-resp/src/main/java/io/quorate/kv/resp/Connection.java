@@ -11,14 +11,19 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.protocol.BufferLimit;
-import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.Overload;
+import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Pipeline;
 import io.quorate.kv.resp.command.Client;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.subscriber.Frame;
 import io.quorate.kv.resp.subscriber.Subscriber;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -26,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The Netty handler of one client: it feeds requests into the client's {@link Pipeline}, and writes
- * the replies and the messages of its subscriptions. It stops reading while the pipeline is full or
- * too many replies are unread.
+ * the replies and the messages of its subscriptions. It stops reading while the pipeline is full.
+ * While too many replies are unread, it only queues the requests.
  */
 final class Connection extends ChannelInboundHandlerAdapter implements Client.Link {
 
@@ -35,6 +40,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
 
     /** How long a client may stay idle without authenticating, or leave its replies unread. */
     private static final long STALL_SECONDS = 60;
+
+    /**
+     * How long a client may neither read nor be able to send, before the rest of its pipeline is
+     * refused.
+     */
+    private static final long DEADLOCK_SECONDS = 3;
 
     /** The minimum memory that a queued write is charged, however short it is. */
     private static final int WRITE_BYTES_MIN = 256;
@@ -61,6 +72,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     private final Channel channel;
     private final long unreadBytesMax;
     private final BufferLimit.Share memory;
+    private final BufferLimit.Share largeReplies;
+    private final BufferLimit.Share queuedRequests;
     private final RequestReader input;
     private final Pipeline pipeline;
     private final Backlog backlog = new Backlog();
@@ -74,12 +87,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     private boolean inputEnded;
     private boolean ended;
 
-    Connection(Client client, Connections.Loop loop, ClientBudget budget) {
+    Connection(Client client, Connections.Loop loop, FrontEndLimits limits, Memory shared) {
         this.client = client;
         this.channel = client.channel();
-        this.unreadBytesMax = budget.limits().unreadBytesMax();
-        this.memory = budget.buffers().open(() -> channel.eventLoop().execute(this::evictIfIdle));
-        this.input = new RequestReader(client, memory);
+        this.unreadBytesMax = limits.unreadBytesMax();
+        Runnable evict = () -> channel.eventLoop().execute(this::evictIfIdle);
+        this.memory = shared.buffers().open(evict);
+        this.largeReplies = shared.largeReplies().open(evict);
+        this.queuedRequests = shared.pipelines().open(evict);
+        this.input = new RequestReader(client, memory, queuedRequests);
         this.pipeline = new Pipeline(loop.batchers(), this);
         client.attach(this, new Subscriber(loop.subscriptions(), this));
     }
@@ -94,6 +110,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         input.add((ByteBuf) message);
+        if (heldBack) {
+            client.markActive();
+            memory.markProgress();
+        }
         if (ended) {
             input.release();
         }
@@ -128,7 +148,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
             if (client.isQuitting()) {
                 client.dismissIfBlocked();
             }
-            channel.config().setAutoRead(input.wantsMore());
+            channel.config().setAutoRead(input.wantsMore(heldBack));
         }
     }
 
@@ -177,9 +197,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
 
     /** Sends all replies that are ready in one write, and returns whether there were any. */
     private boolean sendReplies() {
+        List<Bytes> pieces = pipeline.peekLargeReply();
         Bytes reply = pipeline.nextReply();
         if (reply == null) {
             return false;
+        }
+        if (pieces != null) {
+            pieces.stream()
+                    .filter(piece -> !piece.isEmpty())
+                    .forEach(piece -> backlog.add(new Frame(piece, largeReplies)));
+            return true;
         }
         if (!backlog.isEmpty()) {
             if (reply.size() > 0) {
@@ -190,7 +217,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
         return write(
                 reply.size(),
                 out -> {
-                    for (Bytes next = reply; next != null; next = pipeline.nextReply()) {
+                    for (Bytes next = reply;
+                            next != null;
+                            next =
+                                    pipeline.peekLargeReply() == null
+                                            ? pipeline.nextReply()
+                                            : null) {
                         out.writeBytes(next.toByteArray());
                     }
                 });
@@ -351,10 +383,25 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
         } else if (event == Event.CHECK_IDLE) {
             if (isOverdue()) {
                 close();
+            } else if (heldBack && input.isFull() && client.idleSeconds() >= DEADLOCK_SECONDS) {
+                refuseRestOfPipeline();
             } else {
                 client.checkWhileWaiting();
             }
         }
+    }
+
+    /** Lets a client finish sending, so that it gets to read its replies, and then an error. */
+    private void refuseRestOfPipeline() {
+        input.discard();
+        pipeline.add(
+                Job.answered(
+                        Reply.of(
+                                new RespError(
+                                        "ERR too many requests wait behind unread replies, so this one and all later ones did not run; read replies while sending, or raise "
+                                                + CallLimits.BYTES_SETTING))));
+        client.quit();
+        advance();
     }
 
     private boolean isOverdue() {
@@ -373,6 +420,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     public void channelInactive(ChannelHandlerContext context) {
         end();
         memory.close();
+        largeReplies.close();
+        queuedRequests.close();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.resp.batch.Batchers;
+import io.quorate.kv.resp.batch.LargeGate;
 import io.quorate.kv.resp.blocking.Waiters;
 import io.quorate.kv.resp.command.Server;
 import io.quorate.kv.resp.event.EventConsumer;
@@ -25,6 +26,8 @@ final class Connections {
 
     private final KvNode node;
     private final ClientBudget budget;
+    private final Memory memory;
+    private final LargeGate gate;
     private final Server server;
     private final Map<EventExecutor, Loop> loops = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -33,6 +36,12 @@ final class Connections {
     Connections(KvNode node, ClientBudget budget, EventExecutor loopOfWaiters) {
         this.node = node;
         this.budget = budget;
+        this.memory =
+                new Memory(
+                        budget.buffers(),
+                        node.callLimits(),
+                        () -> loopOfWaiters.ticker().nanoTime());
+        this.gate = new LargeGate(memory::hasRoomForLargeReply);
         Waiters waiters = new Waiters(node, loopOfWaiters);
         this.server =
                 new Server(node, budget.limits().connectionsMax(), new Channels(budget), waiters);
@@ -48,14 +57,18 @@ final class Connections {
         Loop loop = loops.computeIfAbsent(executor, this::addLoop);
         server.admit(channel)
                 .ifPresentOrElse(
-                        client -> channel.pipeline().addLast(new Connection(client, loop, budget)),
+                        client ->
+                                channel.pipeline()
+                                        .addLast(
+                                                new Connection(
+                                                        client, loop, budget.limits(), memory)),
                         () -> Connection.refuse(channel));
     }
 
     private Loop addLoop(EventExecutor executor) {
         Subscriptions subscriptions = server.channels().addLoop(executor);
         listen(executor, subscriptions);
-        return new Loop(new Batchers(node, executor), subscriptions);
+        return new Loop(new Batchers(node, executor, gate), subscriptions);
     }
 
     private void listen(EventExecutor executor, EventConsumer consumer) {
@@ -63,6 +76,11 @@ final class Connections {
                 node.listen(
                         RespProgram.NAME,
                         new EventFeed(executor, consumer, budget.buffers().bytesMax() / 2)));
+    }
+
+    /** Closes the connections that hold up large commands by not reading. Call it every second. */
+    void evictStalled() {
+        memory.largeReplies().evictStalled();
     }
 
     void stopListening() {

@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.CallLimits;
+import io.quorate.kv.resp.program.LargeUnit;
 import io.quorate.kv.resp.program.wire.InlineRequest;
 import io.quorate.kv.resp.program.wire.ProtocolException;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +31,13 @@ final class RequestDecoder {
 
     private static final int ANONYMOUS_PARTS_MAX = 10;
     private static final int ANONYMOUS_BYTES_MAX = 16 << 10;
+    private static final int LONG_PART_BYTES = 64 << 10;
     private static final int NONE = -1;
 
     private final int requestBytesMax;
     private List<Bytes> parts = new ArrayList<>();
     private int partsLeft;
+    private int partsBegun;
     private long requestBytes;
     private boolean skippedWatch;
 
@@ -45,18 +50,24 @@ final class RequestDecoder {
      */
     private int bytesLeft = NONE;
 
+    /**
+     * What has arrived of a long string, which would be copied again and again in the input buffer.
+     */
+    private byte @Nullable [] longPart;
+
+    private int longPartBytes;
+
     RequestDecoder(int requestBytesMax) {
         this.requestBytesMax = requestBytesMax;
     }
 
-    /** The number of buffered parts of an incomplete request. */
-    int heldParts() {
-        return parts.size();
+    /** The memory that the parts of an incomplete request take. */
+    long heldBytes() {
+        return parts.isEmpty() && longPart == null ? 0 : heapBytes() - Math.max(0, bytesLeft);
     }
 
-    /** An upper bound on the size of the buffered parts. */
-    long heldBytes() {
-        return parts.isEmpty() ? 0 : requestBytes - Math.max(0, bytesLeft);
+    private long heapBytes() {
+        return requestBytes + (long) LargeUnit.PART_BYTES * partsBegun;
     }
 
     /** Whether the request that was just skipped was a WATCH. */
@@ -82,7 +93,7 @@ final class RequestDecoder {
     }
 
     private boolean isSkipping() {
-        return refusal != null || requestBytes > requestBytesMax;
+        return refusal != null || heapBytes() > requestBytesMax;
     }
 
     /**
@@ -129,6 +140,7 @@ final class RequestDecoder {
         }
         partsLeft = (int) Math.max(0, count);
         requestBytes = 0;
+        partsBegun = 0;
         skippedWatch = false;
         refusal = null;
     }
@@ -151,6 +163,7 @@ final class RequestDecoder {
         }
         bytesLeft = (int) length + 2;
         requestBytes += Integer.BYTES + length;
+        partsBegun++;
         return true;
     }
 
@@ -158,27 +171,54 @@ final class RequestDecoder {
         if (isSkipping()) {
             skippedWatch |= !parts.isEmpty() && new Request(parts).word(0).equals("watch");
             parts.clear();
+            longPart = null;
             int skipped = Math.min(bytesLeft, in.readableBytes());
             in.skipBytes(skipped);
             bytesLeft -= skipped;
             return bytesLeft == 0;
         }
+        if (longPart != null || bytesLeft > LONG_PART_BYTES) {
+            readLongPart(in);
+        }
         if (in.readableBytes() < bytesLeft) {
             return false;
         }
-        byte[] part = new byte[bytesLeft - 2];
-        if (in.readBytes(part).readShort() != ('\r' << 8 | '\n')) {
+        byte[] part = longPart == null ? new byte[bytesLeft - 2] : longPart;
+        longPart = null;
+        if (in.readBytes(part, 0, bytesLeft - 2).readShort() != ('\r' << 8 | '\n')) {
             throw new ProtocolException("invalid CRLF in request");
         }
         parts.add(Bytes.wrap(part));
         return true;
     }
 
+    /**
+     * Takes what has arrived of a long string. Its array grows fourfold, and last to the exact
+     * size.
+     */
+    private void readLongPart(ByteBuf in) {
+        int more = Math.min(bytesLeft - 2, in.readableBytes());
+        if (longPart == null) {
+            longPart = new byte[0];
+            longPartBytes = 0;
+        }
+        if (longPartBytes + more > longPart.length) {
+            int capacity = longPartBytes + bytesLeft - 2;
+            while (capacity / 4 >= Math.max(LONG_PART_BYTES, longPartBytes + more)) {
+                capacity /= 4;
+            }
+            longPart = Arrays.copyOf(longPart, capacity);
+        }
+        in.readBytes(longPart, longPartBytes, more);
+        longPartBytes += more;
+        bytesLeft -= more;
+    }
+
     private Request finish() {
         Request request = new Request(parts);
         parts = new ArrayList<>(4);
-        if (requestBytes > requestBytesMax) {
-            throw RespError.tooLarge("request", requestBytesMax, "consensus.command_bytes_max");
+        if (heapBytes() > requestBytesMax) {
+            throw RespError.tooLarge("request", requestBytesMax, CallLimits.BYTES_SETTING);
         }
         if (refusal != null) {
             throw refusal;

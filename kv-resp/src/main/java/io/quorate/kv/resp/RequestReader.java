@@ -11,6 +11,8 @@ import io.quorate.kv.resp.command.Client;
 import io.quorate.kv.resp.program.wire.ProtocolException;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class RequestReader {
 
     /**
-     * The approximate object overhead of one part of a request: its command name or an argument.
+     * The most input that is buffered while the pipeline is full, unless the client reads no
+     * replies.
      */
-    private static final int PART_BYTES = 48;
-
-    /** The most input that is buffered while the pipeline is full. */
     private static final int AHEAD_BYTES_MAX = 64 << 10;
 
     /**
@@ -45,16 +45,34 @@ final class RequestReader {
     private final BufferLimit.Share memory;
     private final RequestDecoder decoder;
     private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
+
+    /** The input after {@link #bytes}, from a client that sends a long pipeline before it reads. */
+    private final Deque<ByteBuf> queued = new ArrayDeque<>(0);
+
+    private final BufferLimit.Share queuedMemory;
+    private boolean discards;
     private boolean exhausted = true;
     private boolean authenticated;
 
-    RequestReader(Client client, BufferLimit.Share memory) {
+    RequestReader(Client client, BufferLimit.Share memory, BufferLimit.Share queuedMemory) {
+        this.queuedMemory = queuedMemory;
         this.memory = memory;
         this.client = client;
-        this.decoder = new RequestDecoder(client.server().node().limits().commandBytesMax());
+        this.decoder = new RequestDecoder(client.server().node().callLimits().bytesMax());
     }
 
     void add(ByteBuf more) {
+        if (discards) {
+            more.release();
+        } else if (!queued.isEmpty() || (!exhausted && bytes.readableBytes() >= AHEAD_BYTES_MAX)) {
+            queued.add(more);
+            queuedMemory.add(more.capacity());
+        } else {
+            append(more);
+        }
+    }
+
+    private void append(ByteBuf more) {
         bytes =
                 ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(
                         client.channel().alloc(), bytes, more);
@@ -71,14 +89,33 @@ final class RequestReader {
         return authenticated;
     }
 
-    boolean wantsMore() {
-        return exhausted || bytes.readableBytes() < (memory.isOverLimit() ? 1 : AHEAD_BYTES_MAX);
+    /**
+     * Whether to read from the socket.
+     *
+     * @param hasUnreadReplies whether the requests wait for the client to read, which it may do
+     *     only when it has sent them all
+     */
+    boolean wantsMore(boolean hasUnreadReplies) {
+        if (exhausted || (hasUnreadReplies && authenticated && !queuedMemory.isOverLimit())) {
+            return true;
+        }
+        return queued.isEmpty()
+                && bytes.readableBytes() < (memory.isOverLimit() ? 1 : AHEAD_BYTES_MAX);
+    }
+
+    /** Whether no more input can be kept. */
+    boolean isFull() {
+        return !queued.isEmpty() && queuedMemory.isOverLimit();
+    }
+
+    /** Drops the input, and all that follows it. */
+    void discard() {
+        discards = true;
+        release();
     }
 
     long heldBytes() {
-        return bytes.readableBytes()
-                + decoder.heldBytes()
-                + (long) PART_BYTES * decoder.heldParts();
+        return bytes.readableBytes() + decoder.heldBytes();
     }
 
     /**
@@ -101,11 +138,22 @@ final class RequestReader {
                 count++;
             }
             exhausted = job == null || !bytes.isReadable();
+            if (exhausted && !queued.isEmpty()) {
+                queuedMemory.add(-queued.getFirst().capacity());
+                append(queued.removeFirst());
+                discardRead();
+            }
         }
         client.server().node().calls().add(count);
-        if (!bytes.isReadable()) {
+        if (bytes.isReadable() || !queued.isEmpty()) {
+            discardRead();
+        } else {
             release();
-        } else if (bytes.refCnt() == 1) {
+        }
+    }
+
+    private void discardRead() {
+        if (bytes.refCnt() == 1) {
             bytes.discardSomeReadBytes();
         }
     }
@@ -159,6 +207,10 @@ final class RequestReader {
     }
 
     void release() {
+        for (ByteBuf next = queued.poll(); next != null; next = queued.poll()) {
+            queuedMemory.add(-next.capacity());
+            next.release();
+        }
         bytes.release();
         bytes = Unpooled.EMPTY_BUFFER;
         exhausted = true;

@@ -68,6 +68,7 @@ final class RespFrontEnd implements KvFrontEnd {
                         .toString();
         threads.scheduleWithFixedDelay(
                 () -> notifyClients(Connection.Event.CHECK_IDLE), 1, 1, TimeUnit.SECONDS);
+        threads.scheduleWithFixedDelay(connections::evictStalled, 1, 1, TimeUnit.SECONDS);
     }
 
     private Channel listen() {

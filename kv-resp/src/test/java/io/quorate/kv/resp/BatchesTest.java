@@ -153,6 +153,7 @@ class BatchesTest {
 
     @Test
     void execDoesNotRunAfterAWatchThatIsTooLarge() {
+        TestFrontEnd.Peer client = new TestFrontEnd(4 << 20).connect();
         int size = 5 << 20;
         String watch = "*2\r\n$5\r\nWATCH\r\n$" + size + "\r\n" + "k".repeat(size);
         assertThat(client.ask(watch, "multi", "incr n", "exec")).contains("+QUEUED -EXECABORT");

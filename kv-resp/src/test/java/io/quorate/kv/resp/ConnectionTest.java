@@ -79,6 +79,7 @@ class ConnectionTest {
 
     @Test
     void anOversizedRequestOrQueueAbortsItsTransaction() {
+        TestFrontEnd.Peer client = new TestFrontEnd(2 << 20).connect();
         assertThat(client.ask("multi", "incr n", set(3 << 20), "exec"))
                 .contains("-ERR request exceeds", "-EXECABORT");
         assertThat(client.ask("multi", set(1 << 20), set(1 << 20), "exec"))

@@ -18,6 +18,9 @@ import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.SessionCall;
+import io.quorate.kv.program.AttachmentListener;
+import io.quorate.kv.program.BatchProgram;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
@@ -56,6 +59,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -95,7 +99,13 @@ public final class FakeNode implements KvNode, KvService {
     public long nowMillis = 1_800_000_000_000L;
     public int programCalls;
     public int changedBytesMax = ProgramContext.CHANGED_BYTES_MAX;
+
+    /** Low limits, so that tests reach them quickly. */
+    private CallLimits callLimits =
+            new CallLimits(64 << 20, 1 << 29, KvLimits.DEFAULT.valueBytesMax());
+
     public int version = new RespProgram().version();
+    long runningCall;
     ServingState state = ServingState.SERVING;
     CompletableFuture<Optional<WriteObstacle>> obstacle =
             CompletableFuture.completedFuture(Optional.empty());
@@ -106,16 +116,31 @@ public final class FakeNode implements KvNode, KvService {
     /** Gets the argument of each call that goes through the log, one character for each byte. */
     Consumer<String> onWrite = units -> {};
 
-    private final List<ProgramListener> listeners = new ArrayList<>();
+    private final List<ProgramListener> listeners = new CopyOnWriteArrayList<>();
     private final Deque<Consumer<ProgramListener>> unsent = new ArrayDeque<>();
     private final LongAdder calls = new LongAdder();
 
     /** A version of the program that records its work. */
-    private final class Measured implements KvProgram {
-        private final KvProgram program;
+    private final class Measured implements BatchProgram {
+        private final BatchProgram program;
 
         Measured(KvProgram program) {
-            this.program = program;
+            this.program = (BatchProgram) program;
+        }
+
+        @Override
+        public boolean takesLimits() {
+            return program.takesLimits();
+        }
+
+        @Override
+        public int count(Bytes requests) {
+            return program.count(requests);
+        }
+
+        @Override
+        public List<Bytes> split(Bytes reply, List<Integer> counts) {
+            return program.split(reply, counts);
         }
 
         @Override
@@ -153,7 +178,20 @@ public final class FakeNode implements KvNode, KvService {
         }
     }
 
-    private final class Recorder implements ProgramListener {
+    private final class Recorder implements AttachmentListener {
+        @Override
+        public void onAttachment(long position, List<Bytes> pieces) {
+            unsent.add(
+                    listener -> {
+                        if (listener instanceof AttachmentListener interested) {
+                            interested.onAttachment(position, pieces);
+                        }
+                    });
+            if (!lags) {
+                catchUp();
+            }
+        }
+
         @Override
         public void onEvents(long position, List<Bytes> emitted) {
             emitted.forEach(event -> events.add(Event.decode(event)));
@@ -168,6 +206,7 @@ public final class FakeNode implements KvNode, KvService {
     }
 
     public FakeNode() {
+        setCallLimits(callLimits);
         store.programs().listen(RespProgram.NAME, new Recorder());
         store.programs().setNextVersions(name -> Optional.of(new ProgramId(name, version)));
     }
@@ -244,7 +283,9 @@ public final class FakeNode implements KvNode, KvService {
     }
 
     public KvOutcome run(List<Bytes> arguments, Optional<SessionCall> session) {
-        KvCommand.Run run = command(arguments);
+        KvProgram program =
+                store.programs().available().all().get(new ProgramId(RespProgram.NAME, version));
+        KvCommand.Run run = command(callLimits.passTo(program, arguments));
         return apply(version == 1 ? run : LimitedCall.of(run, changedBytesMax), session);
     }
 
@@ -365,6 +406,25 @@ public final class FakeNode implements KvNode, KvService {
     @Override
     public KvLimits limits() {
         return KvLimits.DEFAULT;
+    }
+
+    public void limitMemory(int bytes) {
+        setCallLimits(callLimits.within(bytes));
+    }
+
+    public void setCallLimits(CallLimits limits) {
+        callLimits = limits;
+        store.programs().setQueryLimits(limits);
+    }
+
+    @Override
+    public CallLimits callLimits() {
+        return callLimits;
+    }
+
+    @Override
+    public long runningCall() {
+        return runningCall;
     }
 
     @Override

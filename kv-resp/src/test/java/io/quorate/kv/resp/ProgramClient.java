@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvOutcome;
+import io.quorate.kv.resp.program.LargeUnit;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.program.wire.Reply;
@@ -37,10 +38,28 @@ public final class ProgramClient {
                                                         : Text.bytes(part.toString()))
                                 .toList());
         Unit unit = new Unit(false, List.of(), List.of(new Unit.Step(database, request)));
-        KvOutcome outcome = node.run(List.of(Bytes.wrap(unit.encode())), Optional.empty());
-        UnitResult result = UnitResult.decode(((KvOutcome.Replied) outcome).reply()).get(0);
+        UnitResult result = run(unit);
+        if (result.kind() == UnitResult.Kind.SEND_AS_LARGE) {
+            result =
+                    run(
+                            LargeUnit.split(
+                                            Bytes.wrap(unit.encode()),
+                                            0,
+                                            Bytes.EMPTY,
+                                            Integer.MAX_VALUE)
+                                    .get(0)
+                                    .toUnit());
+            assertThat(result.kind())
+                    .as("a large reply needs a front end")
+                    .isNotEqualTo(UnitResult.Kind.ATTACHED);
+        }
         Bytes reply = result.replies().get(0);
         return result.ran() ? reply : Reply.of(new RespError("ERR " + reply.toUtf8()));
+    }
+
+    private UnitResult run(Unit unit) {
+        KvOutcome outcome = node.run(List.of(Bytes.wrap(unit.encode())), Optional.empty());
+        return UnitResult.decode(((KvOutcome.Replied) outcome).reply()).get(0);
     }
 
     /** The reply, with spaces for line ends. */

@@ -93,8 +93,8 @@ class PubSubTest {
         assertThat(publisher.ask("watch k", "set k v", "multi", "publish a 3", "exec"))
                 .endsWith("*-1");
         publisher.ask("setrange big 1048575 x");
-        assertThat(publisher.ask("multi", "publish a 4", "mget" + " big".repeat(9), "exec"))
-                .contains("reply exceeds");
+        assertThat(publisher.ask("multi", "publish a 4", "mget" + " big".repeat(65), "exec"))
+                .contains("a reply needs more");
         assertThat(publisher.ask("multi", "publish a 5", "subscribe b", "exec"))
                 .contains("-EXECABORT");
         assertThat(subscriber.replies()).isEqualTo(message("a", "1") + " " + message("a", "2"));

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.LargeUnit;
 import io.quorate.kv.resp.program.wire.ProtocolException;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
@@ -14,16 +16,18 @@ import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestDecoderTest {
 
     private static List<String> decode(String input, int chunkBytes) {
-        RequestDecoder decoder = new RequestDecoder(40);
+        RequestDecoder decoder = new RequestDecoder(40 + 2 * LargeUnit.PART_BYTES);
         ByteBuf in = Unpooled.buffer();
         List<String> requests = new ArrayList<>();
         for (int at = 0; at < input.length(); at += chunkBytes) {
@@ -75,6 +79,23 @@ class RequestDecoderTest {
         assertThatThrownBy(() -> decode(input.replace(";", "\r\n"), 1))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageStartingWith(problem);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 65_535, 65_536, 300_001, 3_000_000})
+    void readsALongStringAsItArrives(int chunkBytes) {
+        byte[] value = new byte[1_200_007];
+        new Random(1).nextBytes(value);
+        Bytes input = new Reply(false).array(2).bulk(Bytes.wrap(value)).bulk("end").bytes();
+        RequestDecoder decoder = new RequestDecoder(2 << 20);
+        ByteBuf in = Unpooled.buffer();
+        Request request = null;
+        for (int at = 0; request == null; at += chunkBytes) {
+            in.writeBytes(input.slice(at, Math.min(input.size(), at + chunkBytes)).asByteBuffer());
+            request = decoder.next(in, true);
+            assertThat(in.readableBytes()).isLessThan(16);
+        }
+        assertThat(request.parts()).containsExactly(Bytes.wrap(value), Text.bytes("end"));
     }
 
     @Test

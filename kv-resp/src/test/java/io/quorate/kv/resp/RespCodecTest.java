@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.LargeUnit;
 import io.quorate.kv.resp.program.wire.InlineRequest;
 import io.quorate.kv.resp.program.wire.ProtocolException;
 import io.quorate.kv.resp.program.wire.Reply;
@@ -76,7 +77,10 @@ class RespCodecTest {
                                             + "\r\n"
                                             + new String(part, ISO_8859_1)
                                             + "\r\n"));
-            expected.add(request(parts).bytes() <= requestBytesMax ? request(parts) : "too large");
+            expected.add(
+                    request(parts).bytes() + LargeUnit.PART_BYTES * parts.size() <= requestBytesMax
+                            ? request(parts)
+                            : "too large");
         }
         assertThat(decode(input.toString().getBytes(ISO_8859_1), chunkBytes, requestBytesMax))
                 .isEqualTo(expected);

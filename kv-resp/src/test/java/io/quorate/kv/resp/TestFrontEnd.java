@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.Future;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ConnectionLimit;
@@ -27,9 +28,16 @@ public final class TestFrontEnd {
                     new FrontEndLimits(2_000, 100, 2 << 20, 6 << 20, Duration.ZERO, Duration.ZERO),
                     new ConnectionLimit(2_000),
                     buffers);
-    private final Connections connections = new Connections(node, budget, loop.eventLoop());
+    private final Connections connections;
 
     public TestFrontEnd() {
+        this(CallLimits.DEFAULT.bytesMax());
+    }
+
+    /** A front end of a node with this memory for one call. */
+    public TestFrontEnd(int callBytesMax) {
+        node.limitMemory(callBytesMax);
+        connections = new Connections(node, budget, loop.eventLoop());
         loop.freezeTime();
     }
 
@@ -46,6 +54,10 @@ public final class TestFrontEnd {
     /** What a shutdown waits for once the connections are closed. */
     Future<?> whenWaitersAreIdle() {
         return connections.server().waiters().whenIdle();
+    }
+
+    void evictStalled() {
+        connections.evictStalled();
     }
 
     public void passSeconds(int seconds) {

@@ -60,6 +60,10 @@ final class Batch implements BatchedWrite {
         return jobs.size();
     }
 
+    Job firstJob() {
+        return jobs.get(0);
+    }
+
     List<Pipeline> pipelines() {
         return shares.stream().map(Share::pipeline).toList();
     }
@@ -99,6 +103,10 @@ final class Batch implements BatchedWrite {
         byte[] units = new byte[jobs.stream().mapToInt(job -> job.unit().length).sum()];
         ByteBuffer out = ByteBuffer.wrap(units);
         jobs.forEach(job -> out.put(job.unit()));
+        return callOf(units);
+    }
+
+    static ProgramCall callOf(byte[] units) {
         return ProgramCall.newBuilder()
                 .setProgram(RespProgram.NAME)
                 .addArguments(UnsafeByteOperations.unsafeWrap(units))

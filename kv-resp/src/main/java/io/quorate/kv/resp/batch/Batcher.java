@@ -13,6 +13,7 @@ import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -114,7 +115,11 @@ final class Batcher {
                         : new RespError("ERR " + reason);
         if (error.isOutage()) {
             // Also refuse the queued jobs, which would otherwise wait for another full timeout.
-            gather(Integer.MAX_VALUE).refuse(error);
+            List<Batch> queued = new ArrayList<>();
+            while (!waiting.isEmpty()) {
+                queued.add(gather(Integer.MAX_VALUE));
+            }
+            queued.forEach(each -> each.refuse(error));
         }
         if (why.getOutcomeUnknown()) {
             LOG.warn(

@@ -16,14 +16,19 @@ public final class Batchers {
 
     private static final int BATCH_BYTES_MAX = 512 << 10;
 
+    /** What a command of the log has beside its units. */
+    private static final int FRAMING_BYTES = 384;
+
     private final CallLoop loop;
     private final FailedCalls failedCalls;
     private final Batcher writes;
     private final Batcher reads;
     private final Batcher searches;
+    private final Batcher large;
+    private final int unitBytesMax;
 
-    public Batchers(KvNode node, EventExecutor executor) {
-        this(node, node.batchService(), executor, ProgramCalls::new);
+    public Batchers(KvNode node, EventExecutor executor, LargeGate gate) {
+        this(node, node.batchService(), executor, gate, ProgramCalls::new);
     }
 
     /**
@@ -32,26 +37,44 @@ public final class Batchers {
      * that the state keeps each reply.
      */
     public static Batchers settling(KvNode node, EventExecutor executor) {
-        return new Batchers(node, node.service(), executor, ProgramCalls::settling);
+        return new Batchers(
+                node, node.service(), executor, new LargeGate(() -> true), ProgramCalls::settling);
     }
 
     private Batchers(
             KvNode node,
             KvService service,
             EventExecutor executor,
+            LargeGate gate,
             BiFunction<KvService, CallLoop, ProgramCalls> kind) {
-        this.loop = CallLoop.of(executor, () -> executor.ticker().nanoTime());
+        this.loop = CallLoop.of(executor, () -> executor.ticker().nanoTime(), node::runningCall);
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
+        this.unitBytesMax = node.limits().commandBytesMax() - FRAMING_BYTES;
         this.failedCalls = new FailedCalls(service);
         ProgramCalls calls = kind.apply(failedCalls, loop);
         this.writes = new Batcher(loop, Access.WRITE, bytesMax, calls::write);
         this.reads = new Batcher(loop, Access.READ, bytesMax, batch -> calls.query(batch.call()));
         this.searches =
                 new Batcher(loop, Access.SEARCH, bytesMax, batch -> calls.search(batch.call()));
+        LargeCall.Route route =
+                new LargeCall.Route(
+                        node,
+                        loop,
+                        kind.apply(failedCalls, loop),
+                        gate,
+                        Math.min(bytesMax, unitBytesMax / 2));
+        this.large =
+                new Batcher(
+                        loop, Access.LARGE, bytesMax, batch -> new LargeCall(route, batch).start());
+    }
+
+    /** The size above which a unit does not fit into one command of the log. */
+    int unitBytesMax() {
+        return unitBytesMax;
     }
 
     public boolean isWriting() {
-        return writes.isBusy();
+        return writes.isBusy() || large.isBusy();
     }
 
     Patience newPatience() {
@@ -69,6 +92,7 @@ public final class Batchers {
         return switch (access) {
             case READ -> reads;
             case SEARCH -> searches;
+            case LARGE -> large;
             case WRITE -> writes;
         };
     }

@@ -1,12 +1,17 @@
 package io.quorate.kv.resp.batch;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.resp.program.LargeUnit;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.wire.Pieces;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +25,8 @@ public final class Job {
             "ERR this command needs a newer version of the program 'resp', which begins once every"
                     + " member is upgraded and none has set kv.allow_downgrade; see 'quorate status'";
 
-    private final Access access;
+    private final boolean writes;
+    private Access access;
     private final byte[] unit;
     private final Function<UnitResult, Bytes> onResult;
     private Function<RespError, Bytes> onRefusal = Reply::of;
@@ -33,10 +39,16 @@ public final class Job {
     private @Nullable Runnable onTurn;
     private int heldBytes;
     private int batchSizeMax = Integer.MAX_VALUE;
+    private int parts;
+    private @Nullable Function<List<List<Bytes>>, List<Bytes>> onAttached;
     private @Nullable Bytes reply;
+
+    /** The reply, if it is so large that it is sent in pieces. {@link #reply} is then empty. */
+    private @Nullable List<Bytes> pieces;
 
     private Job(Access access, byte[] unit, Function<UnitResult, Bytes> onResult) {
         this.access = access;
+        this.writes = access == Access.WRITE;
         this.unit = unit;
         this.heldBytes = unit.length;
         this.onResult = onResult;
@@ -46,6 +58,9 @@ public final class Job {
     public static Job of(Access access, Unit unit, Function<UnitResult, Bytes> onResult) {
         Job job = new Job(access, unit.encode(), onResult);
         job.needsVersion = unit.needsVersion();
+        for (Unit.Step step : unit.steps()) {
+            job.parts += step.request().size();
+        }
         return job;
     }
 
@@ -91,6 +106,15 @@ public final class Job {
         return this;
     }
 
+    /**
+     * Sets how a large reply is built from the pieces of each step's reply. Without this, the
+     * pieces are joined, and the job handles them like any result.
+     */
+    public Job ifLarge(Function<List<List<Bytes>>, List<Bytes>> answer) {
+        onAttached = answer;
+        return this;
+    }
+
     /** Drops the reply instead of sending it. */
     public Job silenced() {
         silent = true;
@@ -131,6 +155,44 @@ public final class Job {
 
     byte[] unit() {
         return unit;
+    }
+
+    boolean writes() {
+        return writes;
+    }
+
+    /** The memory that the program needs for the request. */
+    int heapBytes() {
+        return (int) Math.min(Integer.MAX_VALUE, unit.length + (long) LargeUnit.PART_BYTES * parts);
+    }
+
+    /** Has the job sent by itself, as a {@link LargeUnit}. */
+    void makeLarge() {
+        access = Access.LARGE;
+        needsVersion = true;
+        batchSizeMax = 1;
+    }
+
+    /** Takes the replies of a {@link LargeUnit} that has run. */
+    void attach(List<List<Bytes>> replies) {
+        if (onAttached != null) {
+            pieces = onAttached.apply(replies);
+            reply = Bytes.EMPTY;
+        } else {
+            reply =
+                    onResult.apply(
+                            new UnitResult(
+                                    UnitResult.Kind.RAN,
+                                    replies.stream().map(Pieces::join).toList()));
+        }
+    }
+
+    /** The pieces of a large reply that is ready; otherwise null. */
+    @Nullable List<Bytes> largeReply() {
+        if (silent || reply == null) {
+            return null;
+        }
+        return reply.size() > ProgramContext.REPLY_BYTES_MAX ? List.of(reply) : pieces;
     }
 
     boolean isBarrier() {
@@ -180,6 +242,8 @@ public final class Job {
                                     : onResult.apply(result);
             case REFUSED -> refuse(new RespError("ERR " + Text.of(result.replies().get(0))));
             case SEND_ALONE -> limitBatchSize(1);
+            case SEND_AS_LARGE -> makeLarge();
+            case ATTACHED -> Objects.requireNonNull(reply, "the attached reply");
         }
     }
 

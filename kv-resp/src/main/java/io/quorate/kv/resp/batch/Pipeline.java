@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Access;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -70,9 +71,20 @@ public final class Pipeline {
     }
 
     public void add(Job job) {
+        if (job.unit().length > batchers.unitBytesMax()) {
+            job.makeLarge();
+        }
         heavy &= !jobs.isEmpty();
         jobs.add(job);
         bytes += job.bytes();
+    }
+
+    /**
+     * The pieces of the next reply if it is ready and large; otherwise null. {@link #nextReply}
+     * removes it.
+     */
+    public @Nullable List<Bytes> peekLargeReply() {
+        return jobs.isEmpty() ? null : jobs.getFirst().largeReply();
     }
 
     /** Removes the oldest job and returns its reply; returns null if that reply is not ready. */

@@ -70,7 +70,7 @@ public final class Client {
         this.id = id;
         this.channel = channel;
         this.identity = new Identity(server.node(), channel);
-        this.transaction = new Transaction(server.node().limits().commandBytesMax());
+        this.transaction = new Transaction(server.node().callLimits().bytesMax());
         this.connectedNanos = channel.eventLoop().ticker().nanoTime();
         this.activeNanos = connectedNanos;
     }

@@ -5,6 +5,7 @@ import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.data.UnitLimits;
 import io.quorate.kv.resp.program.setting.Setting;
 import io.quorate.kv.resp.program.setting.SettingCommands;
 import io.quorate.kv.resp.program.wire.Glob;
@@ -113,7 +114,9 @@ final class ConfigCommands {
         all.put("appendonly", Topology.of(client).isDurable() ? "yes" : "no");
         all.put("maxclients", Integer.toString(server.clientsMax()));
         all.put("port", Integer.toString(client.localAddress().port()));
-        all.put("proto-max-bulk-len", Integer.toString(server.node().limits().valueBytesMax()));
+        all.put(
+                "proto-max-bulk-len",
+                Integer.toString(UnitLimits.stringBytesMax(server.node().callLimits())));
         all.put("timeout", Integer.toString(server.idleSecondsMax()));
         return all;
     }

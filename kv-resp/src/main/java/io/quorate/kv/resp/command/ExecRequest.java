@@ -65,6 +65,7 @@ final class ExecRequest {
             }
         }
         Job job = Job.of(access, new Unit(resp3, watches, steps).needing(version), this::reply);
+        job.ifLarge(replies -> reply(replies.iterator()).pieces());
         return hasLocalPart ? job.asBarrier() : job;
     }
 
@@ -77,16 +78,19 @@ final class ExecRequest {
     }
 
     private Bytes reply(UnitResult result) {
-        Reply reply = new Reply(resp3);
-        if (!result.ran()) {
-            return reply.nilArray().bytes();
-        }
-        reply.array(commands.size());
-        Iterator<Bytes> replies = result.replies().iterator();
+        return (result.ran()
+                        ? reply(result.replies().stream().map(List::of).iterator())
+                        : new Reply(resp3).nilArray())
+                .bytes();
+    }
+
+    /** Builds the reply from the pieces of each step's reply. */
+    private Reply reply(Iterator<List<Bytes>> replies) {
+        Reply reply = new Reply(resp3).array(commands.size());
         long localBytes = 0;
         for (Planned command : commands) {
             Plan plan = command.plan();
-            Bytes answer = plan.access().isPresent() ? replies.next() : Bytes.EMPTY;
+            List<Bytes> pieces = plan.access().isPresent() ? replies.next() : List.of(Bytes.EMPTY);
             // Once the reply is too large, the commands that use the state of the connection or the
             // node fail instead of running. SELECT still runs, since the transaction's later
             // commands have already used the database that it selects.
@@ -94,15 +98,14 @@ final class ExecRequest {
                     !plan.isLocal()
                             || localBytes < ProgramContext.REPLY_BYTES_MAX
                             || command.isSelect();
-            answer =
-                    runs
-                            ? plan.finish().apply(answer)
-                            : Reply.of(
-                                    new RespError(
-                                            "ERR the reply is too large; ask for less at once"));
-            localBytes += plan.isLocal() ? answer.size() : 0;
-            reply.raw(answer);
+            int before = reply.size();
+            if (runs) {
+                plan.finishLarge(pieces).forEach(reply::raw);
+            } else {
+                reply.error(new RespError("ERR the reply is too large; ask for less at once"));
+            }
+            localBytes += plan.isLocal() ? reply.size() - before : 0;
         }
-        return reply.bytes();
+        return reply;
     }
 }

@@ -3,7 +3,9 @@ package io.quorate.kv.resp.command;
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.wire.Pieces;
 import io.quorate.kv.resp.program.wire.Request;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -34,6 +36,11 @@ record Plan(Optional<Access> access, int version, boolean isLocal, UnaryOperator
                         access.get(),
                         client.unitOf(request).needing(version),
                         result -> finish.apply(result.replies().get(0)));
-        return isLocal ? job.asBarrier() : job;
+        return isLocal ? job.asBarrier() : job.ifLarge(replies -> finishLarge(replies.get(0)));
+    }
+
+    /** As {@link #finish}, for a reply in pieces. Only a local part needs them joined. */
+    List<Bytes> finishLarge(List<Bytes> pieces) {
+        return pieces.size() > 1 && !isLocal ? pieces : List.of(finish.apply(Pieces.join(pieces)));
     }
 }

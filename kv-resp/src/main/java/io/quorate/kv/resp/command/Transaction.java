@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.wire.Reply;
@@ -14,7 +15,7 @@ import java.util.Map;
 
 /**
  * The watched keys of a connection, and the commands that it has queued since MULTI. Together they
- * must fit into one log entry.
+ * must fit into the memory of one call.
  */
 final class Transaction {
 
@@ -97,7 +98,7 @@ final class Transaction {
     }
 
     private boolean reserve(int moreBytes, int moreStrings) {
-        if (bytes + moreBytes > bytesMax) {
+        if (heldBytes() + moreBytes + (long) OBJECT_BYTES * moreStrings > bytesMax) {
             return false;
         }
         bytes += moreBytes;
@@ -106,7 +107,7 @@ final class Transaction {
     }
 
     private RespError tooLarge() {
-        return RespError.tooLarge("transaction", bytesMax, "consensus.command_bytes_max");
+        return RespError.tooLarge("transaction", bytesMax, CallLimits.BYTES_SETTING);
     }
 
     /** Throws if a transaction is open, and marks that transaction so that EXEC fails. */

@@ -23,7 +23,7 @@ final class CallBudget implements Budget {
     public void spend(long more) {
         steps += more;
         if (steps > STEPS_MAX) {
-            throw Budget.tooMuchWork();
+            throw limits().tooMuchWork();
         }
     }
 
@@ -51,7 +51,7 @@ final class CallBudget implements Budget {
     @Override
     public void checkReplySize(long bytes) {
         if (replyBytes + bytes > ProgramContext.REPLY_BYTES_MAX) {
-            throw Budget.replyTooLarge();
+            throw limits().replyTooLarge();
         }
     }
 }

@@ -15,9 +15,19 @@ final class Fields {
 
     private final Bytes bytes;
     private int at;
+    private long itemsLeft;
 
     Fields(Bytes bytes) {
+        this(bytes, Long.MAX_VALUE);
+    }
+
+    /**
+     * Reads bytes whose lists may have {@code itemsMax} items together, since each becomes an
+     * object.
+     */
+    Fields(Bytes bytes, long itemsMax) {
         this.bytes = bytes;
+        this.itemsLeft = itemsMax;
     }
 
     static void put(ByteBuffer out, Bytes string) {
@@ -43,10 +53,16 @@ final class Fields {
         return bytes.get(at++);
     }
 
-    /**
-     * Reads the number of items that follow. Each takes at least one byte, which bounds the number.
-     */
+    /** Reads the number of items that follow. */
     int count() {
+        int count = size();
+        itemsLeft -= count;
+        require(itemsLeft >= 0);
+        return count;
+    }
+
+    /** Reads a number that the remaining bytes bound. */
+    private int size() {
         require(bytes.size() - at >= Integer.BYTES);
         int count = 0;
         for (int i = 0; i < Integer.BYTES; i++) {
@@ -57,7 +73,7 @@ final class Fields {
     }
 
     Bytes string() {
-        int size = count();
+        int size = size();
         at += size;
         return bytes.slice(at - size, at);
     }

@@ -2,13 +2,28 @@ package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Executes each {@link Unit} (a command or transaction) of one program call on the databases. */
 record Interpreter(Databases databases) {
 
     UnitResult run(Unit unit) {
+        return run(unit, Interpreter::inline);
+    }
+
+    static UnitResult inline(List<Reply> replies) {
+        List<Bytes> joined = new ArrayList<>(replies.size());
+        for (Reply reply : replies) {
+            joined.add(reply.bytes());
+        }
+        return new UnitResult(UnitResult.Kind.RAN, joined);
+    }
+
+    /** Runs a unit, and lets {@code result} make the result from the replies of its steps. */
+    UnitResult run(Unit unit, Function<List<Reply>, UnitResult> result) {
         for (Unit.Watch watch : unit.watches()) {
             if (!holds(watch)) {
                 boolean isMarked = databases.isTyped() && unit.needsVersion() && !watch.isVersion();
@@ -16,13 +31,13 @@ record Interpreter(Databases databases) {
                         UnitResult.Kind.WATCH_FAILED, isMarked ? List.of(Bytes.EMPTY) : List.of());
             }
         }
-        List<Bytes> replies = new ArrayList<>(unit.steps().size());
+        List<Reply> replies = new ArrayList<>(unit.steps().size());
         for (Unit.Step step : unit.steps()) {
-            Bytes reply = databases.execute(step.database(), step.request(), unit.resp3());
+            Reply reply = databases.execute(step.database(), step.request(), unit.resp3());
             databases.budget().replied(reply.size());
             replies.add(reply);
         }
-        return new UnitResult(UnitResult.Kind.RAN, replies);
+        return result.apply(replies);
     }
 
     private boolean holds(Unit.Watch watch) {

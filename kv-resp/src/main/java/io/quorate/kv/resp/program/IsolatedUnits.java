@@ -2,14 +2,18 @@ package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvException;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.program.data.Budget;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.data.UnitLimits;
 import io.quorate.kv.resp.program.wire.CommandTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the {@link Unit}s (single commands or transactions) of one program call so that a unit that
@@ -25,7 +29,12 @@ final class IsolatedUnits {
     private static final UnitResult SEND_ALONE =
             new UnitResult(UnitResult.Kind.SEND_ALONE, List.of());
 
+    private static final UnitResult SEND_AS_LARGE =
+            new UnitResult(UnitResult.Kind.SEND_AS_LARGE, List.of());
+    private static final UnitResult PIECE_STORED = new UnitResult(UnitResult.Kind.RAN, List.of());
+
     private final ProgramContext context;
+    private final UnitLimits limits;
     private final CommandTable<DataCommand> commands;
     private final int version;
     private final Fields in;
@@ -37,7 +46,12 @@ final class IsolatedUnits {
     private final List<UnitResult> results = new ArrayList<>();
 
     IsolatedUnits(
-            ProgramContext context, int version, CommandTable<DataCommand> commands, Bytes units) {
+            ProgramContext context,
+            int version,
+            CommandTable<DataCommand> commands,
+            @Nullable CallLimits call,
+            Bytes units) {
+        this.limits = UnitLimits.of(call, context.isQuery());
         this.version = version;
         this.context = context;
         this.commands = commands;
@@ -46,25 +60,65 @@ final class IsolatedUnits {
     }
 
     List<UnitResult> run() {
-        UnitBudget budget = new UnitBudget(context.work(), context.isQuery());
+        UnitBudget budget = new UnitBudget(context.work(), limits);
         Interpreter interpreter = interpreter(budget);
         boolean isLast;
         do {
             Unit unit = Unit.decode(in);
             units.add(unit);
-            budget.beginUnit();
+            LargeUnit large = largeIn(unit);
             try {
-                results.add(interpreter.run(unit));
+                results.add(run(unit, interpreter, budget));
                 isLast = !in.hasMore() || !budget.allowsAnotherUnit();
                 if (isLast) {
                     interpreter.writeBack();
                 }
             } catch (KvException e) {
-                boolean mayFitAlone = budget.followsManyChanges() && !context.work().isExhausted();
-                return withoutLastUnit(mayFitAlone ? SEND_ALONE : refusal(e));
+                return refuseLastUnit(large, budget, e);
             }
         } while (!isLast);
-        return budget.fitsIntoReply() ? results : withoutLastUnit(SEND_ALONE);
+        boolean isAttached = results.get(results.size() - 1).kind() == UnitResult.Kind.ATTACHED;
+        return isAttached || budget.fitsIntoReply() ? results : withoutLastUnit(SEND_ALONE);
+    }
+
+    private @Nullable LargeUnit largeIn(Unit unit) {
+        return limits.call() == null ? null : LargeUnit.in(unit);
+    }
+
+    private UnitResult run(Unit unit, Interpreter interpreter, UnitBudget budget) {
+        LargeUnit large = largeIn(unit);
+        budget.beginUnit(large != null);
+        if (large == null) {
+            return interpreter.run(unit);
+        }
+        Unit request = large.receive(context, Objects.requireNonNull(limits.call()));
+        return request == null
+                ? PIECE_STORED
+                : interpreter.run(
+                        request,
+                        replies ->
+                                budget.fitsIntoReply()
+                                        ? Interpreter.inline(replies)
+                                        : large.attach(context, replies));
+    }
+
+    /** Undoes the unit that has exceeded a limit, and says how it may still succeed. */
+    private List<UnitResult> refuseLastUnit(
+            @Nullable LargeUnit large, UnitBudget budget, KvException failure) {
+        if (limits.call() != null
+                && large == null
+                && (context.isQuery() || budget.hasExceededReply())) {
+            return withoutLastUnit(SEND_AS_LARGE);
+        }
+        if (budget.followsManyChanges() && !context.work().isExhausted()) {
+            return withoutLastUnit(SEND_ALONE);
+        }
+        withoutLastUnit(refusal(failure));
+        if (large != null) {
+            context.work().allow(Long.MAX_VALUE);
+            large.deletePieces(context);
+        }
+        return results;
     }
 
     private Interpreter interpreter(Budget budget) {
@@ -72,7 +126,7 @@ final class IsolatedUnits {
     }
 
     private UnitResult refusal(KvException failure) {
-        KvException shown = context.work().isExhausted() ? Budget.tooMuchWork() : failure;
+        KvException shown = context.work().isExhausted() ? limits.tooMuchWork() : failure;
         return new UnitResult(
                 UnitResult.Kind.REFUSED, List.of(Bytes.utf8(shown.error().message())));
     }
@@ -84,11 +138,10 @@ final class IsolatedUnits {
     private List<UnitResult> withoutLastUnit(UnitResult ofLast) {
         context.discardChanges();
         results.clear();
-        UnitBudget budget = new UnitBudget(context.work(), context.isQuery());
+        UnitBudget budget = new UnitBudget(context.work(), limits);
         Interpreter interpreter = interpreter(budget);
         for (Unit unit : units.subList(0, units.size() - 1)) {
-            budget.beginUnit();
-            results.add(interpreter.run(unit));
+            results.add(run(unit, interpreter, budget));
         }
         interpreter.writeBack();
         results.add(ofLast);

@@ -2,10 +2,12 @@ package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.BatchProgram;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.data.Fix;
 import io.quorate.kv.resp.program.wire.CommandTable;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The program that executes RESP commands in the state machine. Its one argument is a sequence of
+ * The program that executes RESP commands in the state machine. Its last argument is a sequence of
  * {@link Unit}s; it runs them in order, and returns their {@link UnitResult}s.
  *
  * <p>It stops early after much work, a large reply or a refused unit, and the caller resends the
@@ -78,8 +80,22 @@ public final class RespProgram implements BatchProgram {
 
     @Override
     public Bytes run(ProgramContext context, List<Bytes> arguments) {
-        Fields.require(arguments.size() == 1);
-        return UnitResult.encode(version.run(context, commands, arguments.get(0)));
+        Fields.require(arguments.size() == 1 || (arguments.size() == 2 && takesLimits()));
+        CallLimits limits = null;
+        if (takesLimits()) {
+            limits =
+                    arguments.size() == 2
+                            ? CallLimits.decode(arguments.get(0))
+                            : CallLimits.DEFAULT;
+            context.limitChanges(limits);
+        }
+        Bytes units = arguments.get(arguments.size() - 1);
+        return UnitResult.encode(version.run(context, commands, limits, units));
+    }
+
+    @Override
+    public boolean takesLimits() {
+        return version() >= Fix.CALL_LIMITS.firstVersion();
     }
 
     @Override

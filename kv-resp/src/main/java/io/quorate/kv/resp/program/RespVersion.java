@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.program.data.Budget;
 import io.quorate.kv.resp.program.data.DataCommand;
@@ -31,6 +32,7 @@ import io.quorate.kv.resp.program.zset.SortedSetCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of {@link RespProgram}, the oldest first. The log records the version of each call,
@@ -67,7 +69,10 @@ enum RespVersion {
 
         @Override
         List<UnitResult> run(
-                ProgramContext context, CommandTable<DataCommand> commands, Bytes units) {
+                ProgramContext context,
+                CommandTable<DataCommand> commands,
+                @Nullable CallLimits limits,
+                Bytes units) {
             Budget budget = new CallBudget();
             Interpreter interpreter =
                     new Interpreter(
@@ -139,7 +144,11 @@ enum RespVersion {
      * Runs the first encoded {@link Unit} (a command or transaction), and as many more as the
      * call's work budget allows.
      */
-    List<UnitResult> run(ProgramContext context, CommandTable<DataCommand> commands, Bytes units) {
-        return new IsolatedUnits(context, number(), commands, units).run();
+    List<UnitResult> run(
+            ProgramContext context,
+            CommandTable<DataCommand> commands,
+            @Nullable CallLimits limits,
+            Bytes units) {
+        return new IsolatedUnits(context, number(), commands, limits, units).run();
     }
 }

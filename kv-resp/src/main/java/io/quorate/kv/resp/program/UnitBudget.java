@@ -1,9 +1,9 @@
 package io.quorate.kv.resp.program;
 
 import io.quorate.kv.program.Keyspace;
-import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Work;
 import io.quorate.kv.resp.program.data.Budget;
+import io.quorate.kv.resp.program.data.UnitLimits;
 
 /**
  * The budget since {@link RespVersion#V2}: the limits apply separately to each {@link Unit} (a
@@ -34,11 +34,8 @@ public final class UnitBudget implements Budget {
 
     private static final int KEY_BYTES = 256;
 
-    /** What a query's reply may have beyond the limit, so that the largest value can be read. */
-    private static final int QUERY_FRAMING_BYTES = 1 << 10;
-
     private final Work work;
-    private final int replyBytesMax;
+    private final UnitLimits ordinary;
     private final long firstStep;
 
     /**
@@ -51,19 +48,23 @@ public final class UnitBudget implements Budget {
     private long valueBytes;
     private long changes;
     private boolean followsManyChanges;
+    private boolean hasExceededReply;
+    private UnitLimits limits;
 
     public UnitBudget(Work work) {
-        this(work, false);
+        this(work, UnitLimits.FIXED);
     }
 
-    UnitBudget(Work work, boolean isQuery) {
+    UnitBudget(Work work, UnitLimits ordinary) {
         this.work = work;
-        this.replyBytesMax = ProgramContext.REPLY_BYTES_MAX + (isQuery ? QUERY_FRAMING_BYTES : 0);
+        this.ordinary = ordinary;
+        this.limits = ordinary;
         this.firstStep = work.steps();
     }
 
-    void beginUnit() {
-        work.allow(STEPS_MAX);
+    void beginUnit(boolean isLarge) {
+        limits = isLarge ? ordinary.ofLargeUnit() : ordinary;
+        work.allow(limits.stepsMax());
         followsManyChanges = valueBytes + KEY_BYTES * changes > FEW_CHANGED_BYTES;
         earlierBytes += unitBytes;
         unitBytes = UnitResult.HEADER_BYTES;
@@ -79,7 +80,16 @@ public final class UnitBudget implements Budget {
 
     /** Whether the results so far fit into the reply of one call. */
     boolean fitsIntoReply() {
-        return earlierBytes + unitBytes <= replyBytesMax;
+        return earlierBytes + unitBytes <= ordinary.replyBytesMax();
+    }
+
+    boolean hasExceededReply() {
+        return hasExceededReply;
+    }
+
+    @Override
+    public UnitLimits limits() {
+        return limits;
     }
 
     @Override
@@ -119,8 +129,9 @@ public final class UnitBudget implements Budget {
 
     @Override
     public void checkReplySize(long bytes) {
-        if (unitBytes + Integer.BYTES + bytes > replyBytesMax) {
-            throw Budget.replyTooLarge();
+        if (unitBytes + Integer.BYTES + bytes > limits.replyBytesMax()) {
+            hasExceededReply = true;
+            throw limits.replyTooLarge();
         }
     }
 }

@@ -10,6 +10,12 @@ public enum Access {
 
     /** A read that may take long, and that other reads must not wait for. */
     SEARCH,
+
+    /**
+     * A read or write that is sent by itself, as a large unit. No command has it from the start.
+     */
+    LARGE,
+
     WRITE;
 
     /**

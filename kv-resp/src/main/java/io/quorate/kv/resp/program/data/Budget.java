@@ -1,10 +1,8 @@
 package io.quorate.kv.resp.program.data;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
 import io.quorate.kv.program.Keyspace;
-import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.program.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +17,9 @@ public interface Budget {
     int KEY_STEPS = 128;
 
     long STEPS_MAX = 1L << 29;
+
+    /** The approximate heap size of an element, excluding its strings. */
+    int ELEMENT_BYTES = 128;
 
     /**
      * A program call starts no further unit (command or transaction) once it has done {@code
@@ -57,17 +58,17 @@ public interface Budget {
         return true;
     }
 
-    static KvException tooMuchWork() {
-        return new KvException(
-                new KvError.Invalid(
-                        "the command needs too much work at once; split it, or use SCAN instead of KEYS"));
+    /** The limits of the running command or transaction. */
+    default UnitLimits limits() {
+        return UnitLimits.FIXED;
     }
 
-    static KvException replyTooLarge() {
-        return new KvException(
-                new KvError.Invalid(
-                        "the reply exceeds "
-                                + ProgramContext.REPLY_BYTES_MAX
-                                + " bytes; ask for less at once"));
+    /**
+     * Throws if this many elements, with strings of this total size, would take too much memory.
+     */
+    default void checkMemory(long elements, long stringBytes) {
+        if (elements * ELEMENT_BYTES + stringBytes > limits().heldBytesMax()) {
+            throw limits().tooManyElements();
+        }
     }
 }

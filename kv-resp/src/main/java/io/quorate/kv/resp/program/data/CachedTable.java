@@ -24,12 +24,17 @@ final class CachedTable {
     }
 
     private final ProgramTable table;
+
+    /** Whether the limit on slots also holds for strings and for absent keys. */
+    private final boolean isBounded;
+
     private Map<Bytes, Slot> slots = new HashMap<>();
 
     /** The changed cache entries, in the order of their first change. */
     private final List<Slot> dirty = new ArrayList<>();
 
-    CachedTable(ProgramTable table) {
+    CachedTable(ProgramTable table, boolean isBounded) {
+        this.isBounded = isBounded;
         this.table = table;
     }
 
@@ -39,7 +44,7 @@ final class CachedTable {
             return slot.entry;
         }
         Entry entry = table.get(Entry.storageKey(key)).map(Entry::decode).orElse(null);
-        if (entry == null || isCacheable(entry)) {
+        if (entry == null ? !isFull() : isCacheable(entry)) {
             slot(key).entry = entry;
         }
         return entry;
@@ -47,8 +52,20 @@ final class CachedTable {
 
     private boolean isCacheable(Entry entry) {
         return entry.type() == Type.STRING
-                ? entry.storedBytes() <= STRING_BYTES_MAX
+                ? entry.storedBytes() <= STRING_BYTES_MAX && !isFull()
                 : entry.storedBytes() <= ROOT_BYTES_MAX && slots.size() < SLOTS_WITH_ROOTS_MAX;
+    }
+
+    private boolean isFull() {
+        return isBounded && slots.size() >= SLOTS_WITH_ROOTS_MAX;
+    }
+
+    /**
+     * Whether a key's entry is waiting to be written back, so that another change adds no write.
+     */
+    boolean isDirty(Bytes key) {
+        Slot slot = slots.get(key);
+        return slot != null && slot.dirty;
     }
 
     /** Stores an entry that has not expired. */

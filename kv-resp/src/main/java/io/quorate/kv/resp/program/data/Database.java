@@ -3,23 +3,17 @@ package io.quorate.kv.resp.program.data;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.Keyspace;
-import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.wire.RespError;
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The keys of one numbered database, during one program call.
- *
- * <p>WATCH must detect a key that was created and then removed, although no entry is left. So
- * deleting a key, or giving it a deadline, writes the store's current version to a row called a
- * removal marker. All keys share 65,536 markers by hash, so the markers need no garbage collection.
- */
+/** The keys of one numbered database, during one program call. */
 public final class Database {
+
+    private static final int CACHED_BYTES_OF_STEP = 16;
 
     private record OpenTree(Type type, Tree tree) {}
 
@@ -28,8 +22,7 @@ public final class Database {
     private final int tableNumber;
     private final CachedTable table;
 
-    /** The store's version at this database's last flush or swap; 0 if there was none. */
-    private final long resetVersion;
+    private final Stamps stamps;
 
     /** The collections that the running command has opened. */
     private Map<Bytes, OpenTree> trees = Map.of();
@@ -41,7 +34,7 @@ public final class Database {
         this.index = index;
         this.tableNumber = tableNumber;
         this.table = all.table(tableNumber);
-        this.resetVersion = resetVersion;
+        this.stamps = new Stamps(all, index, resetVersion);
     }
 
     public Databases all() {
@@ -89,7 +82,8 @@ public final class Database {
 
     private @Nullable Entry stored(Bytes key) {
         Entry entry = table.get(key);
-        budget().spend(Budget.KEY_STEPS + (entry == null ? 0L : entry.storedBytes() / 4));
+        int bytesOfStep = all.has(Fix.CACHED_KEYS) ? CACHED_BYTES_OF_STEP : 4;
+        budget().spend(Budget.KEY_STEPS + (entry == null ? 0L : entry.storedBytes() / bytesOfStep));
         return entry;
     }
 
@@ -100,7 +94,9 @@ public final class Database {
     /** The entry of a key; throws WRONGTYPE if it has another type. */
     public @Nullable Entry get(Bytes key, Type type) {
         Entry entry = get(key);
-        if (entry != null && entry.type() != type) {
+        if (entry != null
+                && entry.type() != type
+                && !(type.isString() && entry.type().isString())) {
             throw RespError.wrongType();
         }
         return entry;
@@ -108,8 +104,15 @@ public final class Database {
 
     /** The string of a key; throws WRONGTYPE if it has another type. */
     public @Nullable Bytes value(Bytes key) {
-        Entry entry = get(key, Type.STRING);
-        return entry == null ? null : entry.value();
+        StoredString string = string(key);
+        return string.exists() ? string.whole() : null;
+    }
+
+    /**
+     * Opens the string of a key for the running command; throws WRONGTYPE if it has another type.
+     */
+    public StoredString string(Bytes key) {
+        return new StoredString(this, key, get(key, Type.STRING));
     }
 
     public Bytes valueOrEmpty(Bytes key) {
@@ -128,14 +131,22 @@ public final class Database {
             return open.tree();
         }
         Entry entry = get(key, type);
-        open = new OpenTree(type, entry == null ? newTree() : view(entry));
+        return open(key, new OpenTree(type, entry == null ? newTree() : view(entry)), entry);
+    }
+
+    /** As {@link #tree}, with an empty tree that replaces the key's string if it is filled. */
+    Tree newTree(Bytes key, Type type) {
+        return open(key, new OpenTree(type, newTree()), null);
+    }
+
+    private Tree open(Bytes key, OpenTree open, @Nullable Entry entry) {
         if (trees.isEmpty()) {
             trees = new LinkedHashMap<>();
             openBytes = 0;
         }
         trees.put(key, open);
         openBytes += entry == null ? 0 : entry.storedBytes();
-        Ranking.checkMemory(3L * trees.size(), 2 * openBytes);
+        budget().checkMemory(3L * trees.size(), 2 * openBytes);
         return open.tree();
     }
 
@@ -237,7 +248,7 @@ public final class Database {
     public void put(Bytes key, Bytes value, long deadline) {
         store(key, value, deadline);
         if (deadline != Keyspace.NEVER) {
-            markRemoval(key);
+            stamps.markRemoval(key);
         }
     }
 
@@ -250,7 +261,19 @@ public final class Database {
     private void store(Bytes key, Bytes value, long deadline) {
         checkSizeLimits(key, value.size());
         closeTree(key);
-        overwrite(all.isTyped() ? stored(key) : null, entry(key, Type.STRING, value, deadline));
+        overwrite(all.isTyped() ? stored(key) : null, stringEntry(key, value, deadline));
+    }
+
+    private Entry stringEntry(Bytes key, Bytes value, long deadline) {
+        if (value.size() <= Extents.LARGE_BYTES
+                || deadline <= nowMillis()
+                || !all.has(Fix.LONG_STRINGS)) {
+            return entry(key, Type.STRING, value, deadline);
+        }
+        Tree tree = newTree();
+        new Extents(tree).write(0, value);
+        return entry(
+                key, Type.LONG_STRING, Objects.requireNonNull(tree.takeChangedRoot()), deadline);
     }
 
     /**
@@ -263,7 +286,7 @@ public final class Database {
         }
         closeTree(entry.key());
         overwrite(entry, entry(entry.key(), entry.type(), entry.value(), deadline));
-        markRemoval(entry.key());
+        stamps.markRemoval(entry.key());
     }
 
     /**
@@ -291,7 +314,7 @@ public final class Database {
         remove(entry);
         target.delete(newKey);
         target.write(null, entry(newKey, entry.type(), entry.value(), entry.deadline()));
-        target.markRemoval(newKey);
+        target.stamps.markRemoval(newKey);
     }
 
     /**
@@ -320,7 +343,11 @@ public final class Database {
     }
 
     private void write(@Nullable Entry old, Entry entry) {
-        budget().changed(entry.value().size());
+        if (all.has(Fix.CACHED_KEYS) && table.isDirty(entry.key())) {
+            budget().spend(Budget.KEY_STEPS + (long) entry.value().size() / CACHED_BYTES_OF_STEP);
+        } else {
+            budget().changed(entry.value().size());
+        }
         if (hasPassed(entry)) {
             table.delete(entry.key());
             release(old);
@@ -376,7 +403,7 @@ public final class Database {
     private void remove(Entry old) {
         budget().changed(0);
         table.delete(old.key());
-        markRemoval(old.key());
+        stamps.markRemoval(old.key());
         release(old);
         if (old.type() == Type.STREAM) {
             signalReady(old.key());
@@ -414,25 +441,12 @@ public final class Database {
         if (key.size() > limits.keyBytesMax()) {
             throw RespError.tooLarge("key", limits.keyBytesMax(), "kv.key_bytes_max");
         }
-        if (valueBytes > limits.valueBytesMax()) {
-            throw RespError.tooLarge("string", limits.valueBytesMax(), "kv.value_bytes_max");
-        }
+        budget().limits().checkString(valueBytes, limits);
     }
 
     /** Throws if an element of a collection exceeds the size limit of a value. */
     public void checkElementSize(Bytes element) {
-        long bytesMax = all.context().limits().valueBytesMax();
-        if (element.size() > bytesMax) {
-            throw RespError.tooLarge("element", bytesMax, "kv.value_bytes_max");
-        }
-    }
-
-    /** A mutable copy of a value, padded with zeros to at least {@code size} bytes. */
-    public byte[] padded(Bytes key, Bytes value, long size) {
-        checkSizeLimits(key, size);
-        byte[] copy = new byte[(int) Math.max(size, value.size())];
-        value.copyTo(copy, 0);
-        return copy;
+        budget().limits().checkElement(element.size(), all.context().limits());
     }
 
     /** Visits the keys in hash order, starting at a hash, until the visitor returns false. */
@@ -452,33 +466,6 @@ public final class Database {
      * database is flushed or swapped.
      */
     public Bytes stamp(Bytes key) {
-        Entry entry = get(key);
-        long state =
-                entry != null
-                        ? entry.version()
-                        : -all.meta()
-                                .get(markerKey(key))
-                                .map(item -> item.value().asByteBuffer().getLong())
-                                .orElse(0L);
-        return Bytes.wrap(
-                ByteBuffer.allocate(Unit.Watch.STAMP_BYTES)
-                        .putLong(resetVersion)
-                        .putLong(state)
-                        .array());
-    }
-
-    private void markRemoval(Bytes key) {
-        all.meta()
-                .put(
-                        markerKey(key),
-                        Bytes.wrap(
-                                ByteBuffer.allocate(Long.BYTES)
-                                        .putLong(all.context().version())
-                                        .array()));
-    }
-
-    private Bytes markerKey(Bytes key) {
-        long hash = Entry.hashOf(key) + index;
-        return Bytes.wrap(new byte[] {'r', (byte) (hash >>> Byte.SIZE), (byte) hash});
+        return stamps.of(key, get(key));
     }
 }

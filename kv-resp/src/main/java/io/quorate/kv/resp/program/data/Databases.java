@@ -73,22 +73,21 @@ public final class Databases {
     }
 
     /** Runs one command in a database, and returns its reply or its error. */
-    public Bytes execute(int index, Request request, boolean resp3) {
+    public Reply execute(int index, Request request, boolean resp3) {
         Database database = get(index);
         Reply reply = new Reply(resp3);
-        Bytes answer;
         try {
             commands.of(request).handler().run(database, request, reply);
-            answer = reply.bytes();
+
         } catch (RespError e) {
-            answer = Reply.of(e);
+            reply = new Reply(resp3).error(e);
         }
         for (Database each : opened) {
             if (each != null) {
                 each.closeTrees();
             }
         }
-        return answer;
+        return reply;
     }
 
     public CommandTable<DataCommand> commands() {
@@ -165,7 +164,10 @@ public final class Databases {
 
     CachedTable table(int number) {
         return tables.computeIfAbsent(
-                number, absent -> new CachedTable(context.table(TABLE_PREFIX + number)));
+                number,
+                absent ->
+                        new CachedTable(
+                                context.table(TABLE_PREFIX + number), has(Fix.CACHED_KEYS)));
     }
 
     /** Writes back the cached changes, at the end of the program call. */

@@ -18,7 +18,16 @@ public enum Fix {
     JSON_LARGE_KEYS(4, LuaFix.JSON_LARGE_KEYS),
 
     /** See {@link LuaFix#ROUNDED_POWERS}. */
-    ROUNDED_POWERS(4, LuaFix.ROUNDED_POWERS);
+    ROUNDED_POWERS(4, LuaFix.ROUNDED_POWERS),
+
+    /** The {@link UnitLimits} follow the nodes' settings, and requests and replies may be large. */
+    CALL_LIMITS(4),
+
+    /** A long string is stored as {@link Extents}, so that a part of it does not cost the whole. */
+    LONG_STRINGS(4),
+
+    /** A key that a call has in its cache is charged less, and that cache is bounded. */
+    CACHED_KEYS(4);
 
     private static final List<Fix> ALL = List.of(values());
 

@@ -2,6 +2,7 @@ package io.quorate.kv.resp.program.data;
 
 import io.quorate.api.Bytes;
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * A node of a {@link Tree}: a sequence of cells, kept in its stored form and edited in place.
@@ -90,6 +91,17 @@ final class Page {
 
     Bytes value(int cell) {
         return copy(valueStart(cell), starts[cell + 1]);
+    }
+
+    /** As {@link #value}, without a copy. It is valid until the page changes. */
+    Bytes sharedValue(int cell) {
+        return Bytes.wrap(data, valueStart(cell), starts[cell + 1] - valueStart(cell));
+    }
+
+    /** Replaces a part of a value. */
+    void overwrite(int cell, int offset, Bytes patch) {
+        Objects.checkFromIndexSize(offset, patch.size(), starts[cell + 1] - valueStart(cell));
+        patch.copyTo(data, valueStart(cell) + offset);
     }
 
     int compareKey(int cell, Bytes key) {

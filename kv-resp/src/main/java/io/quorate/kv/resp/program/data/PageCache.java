@@ -10,8 +10,6 @@ import java.util.Map;
  */
 final class PageCache {
 
-    private static final long BYTES_MAX = 8 << 20;
-
     /** The approximate heap size of a cached page, excluding its cells. */
     private static final int OVERHEAD_BYTES = 256;
 
@@ -19,6 +17,7 @@ final class PageCache {
 
     private final PageStore store;
     private final Budget budget;
+    private final long bytesMax;
     private Map<Address, Page> pages = new HashMap<>();
 
     /** The changed pages, in the order of their first change. */
@@ -29,6 +28,7 @@ final class PageCache {
     PageCache(PageStore store, Budget budget) {
         this.store = store;
         this.budget = budget;
+        this.bytesMax = budget.limits().pageBytesMax();
     }
 
     Budget budget() {
@@ -44,7 +44,7 @@ final class PageCache {
         Page page = pages.get(address);
         if (page == null) {
             page = Page.decode(store.get(tree, number));
-            if (bytes < BYTES_MAX) {
+            if (bytes < bytesMax) {
                 add(address, page);
             }
         }
@@ -82,7 +82,7 @@ final class PageCache {
      */
     void endChange(long addedBytes) {
         bytes += addedBytes;
-        if (bytes >= BYTES_MAX) {
+        if (bytes >= bytesMax) {
             writeBack();
             pages = new HashMap<>();
             bytes = 0;

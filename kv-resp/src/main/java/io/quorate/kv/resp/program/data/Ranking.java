@@ -1,7 +1,5 @@
 package io.quorate.kv.resp.program.data;
 
-import io.quorate.kv.KvError;
-import io.quorate.kv.KvException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,12 +10,6 @@ import java.util.function.ToLongFunction;
  * elements stay in the order in which they were added. The time and the memory are bounded.
  */
 public final class Ranking<T> {
-
-    /** The heap that one command may fill with elements. */
-    private static final long HELD_BYTES_MAX = 48 << 20;
-
-    /** The approximate heap size of an element, excluding its strings. */
-    private static final int OVERHEAD_BYTES = 128;
 
     private static final int COMPARISON_STEPS = 16;
 
@@ -41,26 +33,13 @@ public final class Ranking<T> {
         this.kept = (int) Math.min(kept, Integer.MAX_VALUE);
     }
 
-    /**
-     * Throws if this many elements, with strings of this total size, would take too much memory.
-     */
-    public static void checkMemory(long elements, long stringBytes) {
-        if (elements * OVERHEAD_BYTES + stringBytes > HELD_BYTES_MAX) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "the command needs more than "
-                                    + HELD_BYTES_MAX
-                                    + " bytes of memory; ask for fewer elements at once"));
-        }
-    }
-
     public void add(T element) {
         elements.add(element);
         stringBytes += bytes.applyAsLong(element);
         if (elements.size() > 2L * kept) {
             sorted();
         }
-        checkMemory(elements.size(), stringBytes);
+        budget.checkMemory(elements.size(), stringBytes);
     }
 
     /** The number of elements currently held, which may exceed {@code kept}. */

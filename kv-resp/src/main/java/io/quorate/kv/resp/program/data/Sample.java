@@ -48,6 +48,9 @@ public final class Sample {
     public static void forEach(Database db, long size, long count, LongConsumer visitor) {
         int picks = size(db, size, count);
         db.budget().spend((long) PICK_STEPS * picks);
+        if (count > 0 && count < size && db.all().has(Fix.CALL_LIMITS)) {
+            db.budget().checkMemory(picks, 0);
+        }
         // A Fisher-Yates shuffle that stores only the indexes that it has moved.
         Map<Long, Long> moved = new HashMap<>();
         for (long i = 0; i < picks; i++) {

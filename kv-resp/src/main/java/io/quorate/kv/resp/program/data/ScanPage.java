@@ -179,6 +179,6 @@ public final class ScanPage {
     }
 
     public void writeElements(Reply reply) {
-        reply.array(size).raw(elements.bytes());
+        reply.array(size).append(elements);
     }
 }

@@ -118,6 +118,33 @@ public final class Tree {
                 charged(place.page().key(place.cell())), charged(place.page().value(place.cell())));
     }
 
+    /**
+     * The last cell whose key is not greater than a key; null if there is none. Its value is
+     * neither copied nor charged, and is valid only until the tree changes.
+     */
+    @Nullable Cell floor(Bytes key) {
+        Place place = find(key);
+        if (!place.has(key)) {
+            if (place.cell() == 0 && place.index() == 0) {
+                return null;
+            }
+            place =
+                    place.cell() == 0
+                            ? find(place.index() - 1)
+                            : new Place(
+                                    place.parent(), place.number(), place.page(), place.cell() - 1);
+        }
+        return new Cell(place.page().key(place.cell()), place.page().sharedValue(place.cell()));
+    }
+
+    /** Replaces a part of the value of a key that exists. */
+    void overwrite(Bytes key, int offset, Bytes patch) {
+        Place place = find(key);
+        pages.budget().spend((long) CELL_STEPS + patch.size());
+        place.page().overwrite(place.cell(), offset, patch);
+        rebalance(place, 0, 0);
+    }
+
     /** Sets a key, and returns its old value or null. */
     public @Nullable Bytes put(Bytes key, Bytes value) {
         Place place = find(key);

@@ -10,7 +10,10 @@ public enum Type {
     SET(3),
     ZSET(4),
     HASH(5),
-    STREAM(6);
+    STREAM(6),
+
+    /** A string that is stored as {@link Extents}. Clients cannot tell it from another string. */
+    LONG_STRING(7);
 
     private static final List<Type> ALL = List.of(values());
 
@@ -31,6 +34,10 @@ public enum Type {
 
     /** The type's name in TYPE and SCAN. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return (isString() ? STRING : this).name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean isString() {
+        return this == STRING || this == LONG_STRING;
     }
 }

@@ -29,7 +29,11 @@ public final class DumpCommands {
 
     private static void dump(Database db, Request request, Reply reply) {
         Entry entry = db.get(request.get(1));
-        reply.bulk(entry == null ? null : ValueWriter.payload(db, entry));
+        if (entry == null) {
+            reply.nil();
+        } else {
+            reply.bulkOf(ValueWriter.payload(db, entry));
+        }
     }
 
     private static void restore(Database db, Request request, Reply reply) {

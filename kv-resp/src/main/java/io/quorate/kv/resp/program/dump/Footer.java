@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program.dump;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.wire.Pieces;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -27,12 +28,15 @@ public final class Footer {
 
     /** Appends the footer to an encoded value, which gives a payload for DUMP. */
     public static Bytes append(Bytes value) {
-        byte[] payload = new byte[value.size() + BYTES];
-        ByteBuffer out = ByteBuffer.wrap(payload).order(ByteOrder.LITTLE_ENDIAN);
-        value.copyTo(out);
-        out.putShort(VERSION)
-                .putLong(checksum(Bytes.wrap(payload, 0, payload.length - Long.BYTES)));
-        return Bytes.wrap(payload);
+        return appendTo(new RdbOutput().raw(value)).join();
+    }
+
+    static Pieces appendTo(RdbOutput value) {
+        long crc = 0;
+        for (Bytes piece : value.littleEndian(VERSION, Short.BYTES).pieces().toList()) {
+            crc = checksum(crc, piece);
+        }
+        return value.littleEndian(crc, Long.BYTES).pieces();
     }
 
     /** Checks a payload's footer, and returns its encoded value. */
@@ -49,11 +53,11 @@ public final class Footer {
                         .asByteBuffer()
                         .order(ByteOrder.LITTLE_ENDIAN);
         return Short.toUnsignedInt(footer.getShort()) <= VERSION_MAX
-                && footer.getLong() == checksum(payload.slice(0, payload.size() - Long.BYTES));
+                && footer.getLong() == checksum(0, payload.slice(0, payload.size() - Long.BYTES));
     }
 
-    private static long checksum(Bytes bytes) {
-        long crc = 0;
+    private static long checksum(long before, Bytes bytes) {
+        long crc = before;
         for (int i = 0; i < bytes.size(); i++) {
             crc = REMAINDERS[(int) (crc ^ bytes.get(i)) & 0xff] ^ (crc >>> Byte.SIZE);
         }

@@ -1,25 +1,27 @@
 package io.quorate.kv.resp.program.dump;
 
 import io.quorate.api.Bytes;
-import java.util.Arrays;
+import io.quorate.kv.resp.program.wire.Pieces;
 
 /** Writes what {@link RdbInput} reads, without compression. */
 final class RdbOutput {
 
-    private byte[] buffer = new byte[64];
-    private int size;
+    private final Pieces out = new Pieces();
 
     int size() {
-        return size;
+        return out.size();
     }
 
     Bytes bytes() {
-        return Bytes.wrap(buffer, 0, size);
+        return out.join();
+    }
+
+    Pieces pieces() {
+        return out;
     }
 
     RdbOutput unsignedByte(int value) {
-        reserve(1);
-        buffer[size++] = (byte) value;
+        out.add(value);
         return this;
     }
 
@@ -55,15 +57,7 @@ final class RdbOutput {
     }
 
     RdbOutput raw(Bytes bytes) {
-        reserve(bytes.size());
-        bytes.copyTo(buffer, size);
-        size += bytes.size();
+        out.add(bytes);
         return this;
-    }
-
-    private void reserve(int bytes) {
-        if (size + bytes > buffer.length) {
-            buffer = Arrays.copyOf(buffer, Math.max(size + bytes, 2 * buffer.length));
-        }
     }
 }

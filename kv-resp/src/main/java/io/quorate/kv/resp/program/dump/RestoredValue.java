@@ -5,7 +5,7 @@ import static io.quorate.kv.resp.program.dump.RdbInput.require;
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.resp.program.data.Database;
-import io.quorate.kv.resp.program.data.Ranking;
+import io.quorate.kv.resp.program.data.Fix;
 import io.quorate.kv.resp.program.data.Tree;
 import io.quorate.kv.resp.program.data.Type;
 import io.quorate.kv.resp.program.hash.Hash;
@@ -67,13 +67,15 @@ final class RestoredValue implements ValueVisitor {
             db.checkSizeLimits(key, size);
         }
         bytes += size;
-        Ranking.checkMemory(parts, bytes);
+        db.budget().checkMemory(parts, bytes);
         db.budget().spend(2 * size);
     }
 
     private Bytes checked(Bytes part) {
-        db.checkElementSize(part);
-        Ranking.checkMemory(++parts, bytes);
+        if (type != Type.STRING || !db.all().has(Fix.CALL_LIMITS)) {
+            db.checkElementSize(part);
+        }
+        db.budget().checkMemory(++parts, bytes);
         db.budget().spend(PART_STEPS);
         return part;
     }

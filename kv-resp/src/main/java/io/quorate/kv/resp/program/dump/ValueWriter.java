@@ -3,11 +3,13 @@ package io.quorate.kv.resp.program.dump;
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Entry;
+import io.quorate.kv.resp.program.data.StoredString;
 import io.quorate.kv.resp.program.data.Type;
 import io.quorate.kv.resp.program.hash.Hash;
 import io.quorate.kv.resp.program.list.ElementList;
 import io.quorate.kv.resp.program.set.MemberSet;
 import io.quorate.kv.resp.program.stream.StreamContents;
+import io.quorate.kv.resp.program.wire.Pieces;
 import io.quorate.kv.resp.program.zset.Scored;
 import io.quorate.kv.resp.program.zset.SortedSet;
 
@@ -21,18 +23,24 @@ final class ValueWriter {
         this.db = db;
     }
 
-    static Bytes payload(Database db, Entry entry) {
-        if (entry.type() == Type.STRING) {
-            return StringPayload.encode(entry.value());
-        }
+    static Pieces payload(Database db, Entry entry) {
         ValueWriter writer = new ValueWriter(db);
-        writer.write(entry.key(), entry.type());
-        db.budget().spend(writer.out.size());
-        return Footer.append(writer.out.bytes());
+        if (entry.type() == Type.STRING) {
+            writer.out.unsignedByte(RdbType.STRING.code()).string(entry.value());
+        } else {
+            writer.write(entry.key(), entry.type());
+            db.budget().spend(writer.out.size());
+        }
+        return Footer.appendTo(writer.out);
     }
 
     private void write(Bytes key, Type type) {
         switch (type) {
+            case LONG_STRING -> {
+                StoredString string = db.string(key);
+                begin(RdbType.STRING, string.size());
+                out.pieces().add(string.forReply(0, string.size()));
+            }
             case LIST -> {
                 ElementList list = new ElementList(db.tree(key, type));
                 begin(RdbType.LIST, list.size());

@@ -7,12 +7,16 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.EventClass;
+import io.quorate.kv.resp.program.data.Fix;
+import io.quorate.kv.resp.program.data.StoredString;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import java.util.List;
 
 /** The commands on HyperLogLogs. PFCOUNT is a read, so it uses a cached count but stores none. */
 public final class HyperLogLogCommands {
+
+    private static final int SPARSE_STEPS = 2_048;
 
     private HyperLogLogCommands() {}
 
@@ -25,8 +29,11 @@ public final class HyperLogLogCommands {
 
     private static Sketch open(Database db, Bytes key) {
         db.budget().spend(Registers.COUNT);
-        Bytes value = db.value(key);
-        return value == null ? Sketch.EMPTY : Sketch.of(value);
+        return sketchOf(db.string(key));
+    }
+
+    private static Sketch sketchOf(StoredString string) {
+        return string.exists() ? Sketch.of(string.whole()) : Sketch.EMPTY;
     }
 
     private static void count(Database db, Request request, Reply reply) {
@@ -43,8 +50,34 @@ public final class HyperLogLogCommands {
     }
 
     private static void add(Database db, Request request, Reply reply) {
+        if (!db.all().has(Fix.LONG_STRINGS)) {
+            reply.flag(addToAll(db, request, open(db, request.get(1))));
+            return;
+        }
+        StoredString string = db.string(request.get(1));
+        if (Sketch.isDense(string)) {
+            reply.flag(addInPlace(db, request, string));
+        } else {
+            db.budget().spend(SPARSE_STEPS + (long) string.size());
+            reply.flag(addToAll(db, request, sketchOf(string)));
+        }
+    }
+
+    private static boolean addInPlace(Database db, Request request, StoredString string) {
+        boolean changes = false;
+        for (Bytes element : request.from(2)) {
+            db.budget().spend(Long.BYTES + (long) element.size());
+            changes |= Sketch.addToDense(string, element);
+        }
+        if (changes) {
+            string.save("pfadd");
+        }
+        return changes;
+    }
+
+    /** Decodes all registers, adds the elements, and returns whether the key has changed. */
+    private static boolean addToAll(Database db, Request request, Sketch sketch) {
         Bytes key = request.get(1);
-        Sketch sketch = open(db, key);
         Registers registers = new Registers();
         if (request.size() > 2) {
             sketch.mergeInto(registers);
@@ -57,7 +90,7 @@ public final class HyperLogLogCommands {
         if (changes) {
             store(db, key, sketch.with(registers, !sketch.isDense()));
         }
-        reply.flag(changes);
+        return changes;
     }
 
     private static void merge(Database db, Request request, Reply reply) {

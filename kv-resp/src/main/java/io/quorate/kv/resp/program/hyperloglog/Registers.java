@@ -45,8 +45,15 @@ final class Registers {
     /** Adds an element, and returns whether a register has changed. */
     boolean add(Bytes element) {
         long hash = Murmur.hash(element);
-        int rank = 1 + Math.min(RANK_BITS, Long.numberOfTrailingZeros(hash >>> INDEX_BITS));
-        return raise((int) hash & (COUNT - 1), rank);
+        return raise(indexOf(hash), rankOf(hash));
+    }
+
+    static int indexOf(long hash) {
+        return (int) hash & (COUNT - 1);
+    }
+
+    static int rankOf(long hash) {
+        return 1 + Math.min(RANK_BITS, Long.numberOfTrailingZeros(hash >>> INDEX_BITS));
     }
 
     /** The estimated number of different elements. */

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program.hyperloglog;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.data.StoredString;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
 import java.nio.ByteBuffer;
@@ -23,6 +24,7 @@ record Sketch(Bytes value) {
     private static final int HEADER_BYTES = 16;
     private static final byte DENSE = 0;
     private static final byte SPARSE = 1;
+    private static final Bytes DENSE_START = MAGIC.concat(Bytes.wrap(new byte[] {DENSE}));
     private static final int DENSE_BYTES =
             HEADER_BYTES + Registers.COUNT * Registers.VALUE_BITS / Byte.SIZE;
     private static final int REGISTER_MASK = (1 << Registers.VALUE_BITS) - 1;
@@ -50,6 +52,31 @@ record Sketch(Bytes value) {
 
     boolean isDense() {
         return value.get(ENCODING_AT) == DENSE;
+    }
+
+    static boolean isDense(StoredString string) {
+        return string.size() == DENSE_BYTES && string.read(0, ENCODING_AT + 1).equals(DENSE_START);
+    }
+
+    /** Adds an element to a dense sketch in place, and returns whether its register has changed. */
+    static boolean addToDense(StoredString string, Bytes element) {
+        long hash = Murmur.hash(element);
+        int bit = Registers.indexOf(hash) * Registers.VALUE_BITS;
+        int at = HEADER_BYTES + bit / Byte.SIZE;
+        int shift = bit % Byte.SIZE;
+        Bytes old = string.read(at, at + 2);
+        int pair = (old.get(0) & 0xFF) | (old.get(1) & 0xFF) << Byte.SIZE;
+        if (Registers.rankOf(hash) <= ((pair >>> shift) & REGISTER_MASK)) {
+            return false;
+        }
+        pair = (pair & ~(REGISTER_MASK << shift)) | Registers.rankOf(hash) << shift;
+        byte[] raised = {(byte) pair, (byte) (pair >>> Byte.SIZE)};
+        string.write(at, Bytes.wrap(raised, 0, Math.min(2, DENSE_BYTES - at)));
+        byte lastOfCache = string.read(HEADER_BYTES - 1, HEADER_BYTES).get(0);
+        if (lastOfCache >= 0) {
+            string.write(HEADER_BYTES - 1, Bytes.wrap(new byte[] {(byte) (lastOfCache | 0x80)}));
+        }
+        return true;
     }
 
     /** The count that Redis has cached; negative if there is none. */

@@ -21,6 +21,7 @@ final class Encodings {
         Databases all = db.all();
         return switch (entry.type()) {
             case STRING -> ofString(entry.value());
+            case LONG_STRING -> "raw";
             case LIST -> "quicklist";
             case SET -> isIntset(all, new MemberSet(db.view(entry))) ? "intset" : "hashtable";
             case ZSET -> isListpack(all, new SortedSet(db.view(entry))) ? "listpack" : "skiplist";

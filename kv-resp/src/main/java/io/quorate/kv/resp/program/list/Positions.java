@@ -77,6 +77,6 @@ final class Positions {
         } else if (count == 0) {
             reply.nil();
         }
-        reply.raw(indexes.bytes());
+        reply.append(indexes);
     }
 }

@@ -1,12 +1,15 @@
 package io.quorate.kv.resp.program.script;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.lua.value.Budget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.NumberParser;
-import io.quorate.kv.resp.program.wire.Text;
+import io.quorate.kv.resp.program.wire.Reply;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Objects;
 
 /** Turns the encoded reply of a command into a Lua value. */
@@ -14,13 +17,21 @@ final class ReplyReader {
 
     private static final int VALUE_STEPS = 16;
 
-    private final String reply;
+    /** The pieces after {@link #piece}. Each is dropped when it has been read. */
+    private final Deque<Bytes> rest;
+
     private final Budget budget;
+    private Bytes piece = Bytes.EMPTY;
     private int at;
 
-    ReplyReader(Bytes reply, Budget budget) {
-        budget.allocateString(reply.size());
-        this.reply = Text.of(reply);
+    /**
+     * @param isHeld whether the encoded reply counts as the script's memory
+     */
+    ReplyReader(Reply reply, boolean isHeld, Budget budget) {
+        if (isHeld) {
+            budget.allocateString(reply.size());
+        }
+        this.rest = new ArrayDeque<>(reply.pieces());
         this.budget = budget;
     }
 
@@ -40,24 +51,21 @@ final class ReplyReader {
      */
     Object read() {
         budget.step(VALUE_STEPS);
-        char type = reply.charAt(at);
-        int start = at + 1;
-        int end = reply.indexOf('\r', start);
-        at = end + 2;
+        char type = next();
+        String line = line();
         return switch (type) {
-            case '+' -> tagged("ok", budget.substring(reply, start, end), budget);
-            case '-' -> tagged("err", budget.substring(reply, start, end), budget);
-            case '(' -> tagged("big_number", budget.substring(reply, start, end), budget);
+            case '+' -> tagged("ok", budget.paid(line), budget);
+            case '-' -> tagged("err", budget.paid(line), budget);
+            case '(' -> tagged("big_number", budget.paid(line), budget);
             case ',' ->
                     tagged(
                             "double",
-                            Objects.requireNonNull(
-                                    NumberParser.parse(reply.substring(start, end), budget)),
+                            Objects.requireNonNull(NumberParser.parse(line, budget)),
                             budget);
-            case ':' -> (double) Long.parseLong(reply, start, end, 10);
-            case '#' -> reply.charAt(start) == 't';
+            case ':' -> (double) Long.parseLong(line);
+            case '#' -> line.equals("t");
             case '_' -> NIL;
-            default -> sized(type, Integer.parseInt(reply, start, end, 10));
+            default -> sized(type, Integer.parseInt(line));
         };
     }
 
@@ -65,11 +73,9 @@ final class ReplyReader {
         if (size < 0) {
             return false;
         } else if (type == '$' || type == '=') {
-            int start = at;
-            at += size + 2;
-            return type == '$'
-                    ? budget.substring(reply, start, start + size)
-                    : verbatim(start, start + size);
+            Object value = type == '$' ? string(size) : verbatim(size);
+            line();
+            return value;
         }
         LuaTable table = new LuaTable(budget);
         for (int i = 1; i <= size; i++) {
@@ -83,9 +89,49 @@ final class ReplyReader {
     }
 
     /** Reads a verbatim string, which begins with a three-letter format and a colon. */
-    private Object verbatim(int start, int end) {
-        LuaTable parts = tagged("string", budget.substring(reply, start + 4, end), budget);
-        parts.put("format", budget.substring(reply, start, start + 3), budget);
+    private Object verbatim(int size) {
+        String format = text(4).substring(0, 3);
+        LuaTable parts = tagged("string", string(size - 4), budget);
+        parts.put("format", budget.paid(format), budget);
         return tagged("verbatim_string", parts, budget);
+    }
+
+    private String string(int size) {
+        budget.allocateString(size);
+        return text(size);
+    }
+
+    private String text(int size) {
+        byte[] text = new byte[size];
+        for (int done = 0; done < size; ) {
+            advance();
+            int part = Math.min(size - done, piece.size() - at);
+            piece.slice(at, at + part).copyTo(text, done);
+            at += part;
+            done += part;
+        }
+        return new String(text, ISO_8859_1);
+    }
+
+    /** Reads the rest of a line, and its end. */
+    private String line() {
+        StringBuilder line = new StringBuilder();
+        for (char next = next(); next != '\r'; next = next()) {
+            line.append(next);
+        }
+        next();
+        return line.toString();
+    }
+
+    private char next() {
+        advance();
+        return (char) Byte.toUnsignedInt(piece.get(at++));
+    }
+
+    private void advance() {
+        while (at == piece.size()) {
+            piece = rest.removeFirst();
+            at = 0;
+        }
     }
 }

@@ -18,8 +18,8 @@ import java.util.Set;
 /** A compiled script. It is immutable, so calls and queries share it. */
 record Script(String sha, Bytes text, Prototype code, Writes writes) {
 
-    /** The memory that a script may use, for compiling and for one run. */
-    static final long MEMORY_BYTES_MAX = 64 << 20;
+    /** The memory for compiling a script. */
+    private static final long MEMORY_BYTES_MAX = 64 << 20;
 
     private static final Set<String> FLAGS =
             Set.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");

@@ -1,9 +1,11 @@
 package io.quorate.kv.resp.program.script;
 
-import io.quorate.api.Bytes;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.data.Fix;
+import io.quorate.kv.resp.program.data.UnitLimits;
 import io.quorate.kv.resp.program.wire.CommandTable;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
@@ -50,19 +52,30 @@ final class ScriptClient {
         return isResp3;
     }
 
+    /** The size limit of a command that the script calls. */
+    int commandBytesMax() {
+        CallLimits limits = databases.budget().limits().call();
+        return Math.max(UnitLimits.FIXED.replyBytesMax(), limits == null ? 0 : limits.bytesMax());
+    }
+
+    /** Whether a reply counts as the script's memory while it is turned into values. */
+    boolean holdsReplies() {
+        return !databases.has(Fix.CALL_LIMITS);
+    }
+
     void useResp3(boolean uses) {
         isResp3 = uses;
     }
 
     /** Runs a command, and returns its reply or its error. */
-    Bytes execute(Request request) {
+    Reply execute(Request request) {
         databases.budget().spend((long) COMMAND_STEPS + request.bytes());
         try {
-            Bytes reply = dispatch(request);
+            Reply reply = dispatch(request);
             databases.trimCaches();
             return reply;
         } catch (RespError e) {
-            return Reply.of(e);
+            return new Reply(isResp3).error(e);
         }
     }
 
@@ -85,12 +98,12 @@ final class ScriptClient {
         return !isReadOnly || command.access() != Access.WRITE;
     }
 
-    private Bytes dispatch(Request request) {
+    private Reply dispatch(Request request) {
         String name = request.word(0);
         if (FORBIDDEN.contains(name)) {
             throw new RespError("ERR This Redis command is not allowed from script");
         } else if (isAnsweredHere(name)) {
-            return answer(name, request).bytes();
+            return answer(name, request);
         } else if (command(request).access() == Access.WRITE && isReadOnly) {
             throw new RespError("ERR Write commands are not allowed from read-only scripts.");
         } else if ((name.equals("xread") || name.equals("xreadgroup")) && blocks(request)) {

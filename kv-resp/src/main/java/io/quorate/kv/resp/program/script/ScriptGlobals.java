@@ -13,7 +13,6 @@ import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.Builtin;
 import io.quorate.kv.lua.vm.Call;
 import io.quorate.kv.lua.vm.Outcome;
-import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
@@ -33,9 +32,6 @@ final class ScriptGlobals {
      * argument, so that no precision is lost.
      */
     private static final int ARGUMENT_DIGITS = 17;
-
-    /** The size limit of a command that a script calls. It equals the limit of a reply. */
-    private static final int COMMAND_BYTES_MAX = ProgramContext.REPLY_BYTES_MAX;
 
     private static final int ARGUMENT_BYTES = 64;
     private static final int SHA_STEPS = 256;
@@ -126,7 +122,10 @@ final class ScriptGlobals {
 
     private static Object callOrReturnError(Call call) {
         try {
-            return new ReplyReader(client(call).execute(request(call)), call.budget()).read();
+            ScriptClient client = client(call);
+            return new ReplyReader(
+                            client.execute(request(call)), client.holdsReplies(), call.budget())
+                    .read();
         } catch (RespError e) {
             return error(call, String.valueOf(e.getMessage()));
         }
@@ -137,6 +136,7 @@ final class ScriptGlobals {
             throw new RespError("ERR Please specify at least one argument for this redis lib call");
         }
         List<Bytes> parts = new ArrayList<>(call.count());
+        int bytesMax = client(call).commandBytesMax();
         long bytes = 0;
         for (int i = 1; i <= call.count(); i++) {
             Object value =
@@ -148,10 +148,10 @@ final class ScriptGlobals {
                         "ERR Lua redis lib command arguments must be strings or integers");
             }
             bytes += text.length();
-            if (bytes > COMMAND_BYTES_MAX) {
+            if (bytes > bytesMax) {
                 throw new RespError(
                         "ERR a command of a script may have at most "
-                                + COMMAND_BYTES_MAX
+                                + bytesMax
                                 + " bytes; split it");
             }
             call.budget().allocate((long) ARGUMENT_BYTES + text.length());

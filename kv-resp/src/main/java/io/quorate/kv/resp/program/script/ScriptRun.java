@@ -1,8 +1,6 @@
 package io.quorate.kv.resp.program.script;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.KvError;
-import io.quorate.kv.KvException;
 import io.quorate.kv.lua.library.StandardLibraries;
 import io.quorate.kv.lua.value.Budget;
 import io.quorate.kv.lua.value.LuaTable;
@@ -10,8 +8,10 @@ import io.quorate.kv.lua.value.MemoryLimitException;
 import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.Machine;
 import io.quorate.kv.lua.vm.Outcome;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Fix;
+import io.quorate.kv.resp.program.data.UnitLimits;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
@@ -22,19 +22,27 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ScriptRun {
 
     /**
-     * Only one read-only script at a time may use more memory than this. Such scripts run on
-     * several threads, and the total heap that they need should not grow with the number of
-     * threads.
+     * Before {@link Fix#CALL_LIMITS}, only one read-only script at a time may use more memory than
+     * this. Such scripts run on several threads, and the total heap that they need should not grow
+     * with the number of threads.
      */
     private static final long SMALL_BYTES_MAX = 2 << 20;
 
     private static final ReentrantLock LARGE_READER = new ReentrantLock(true);
+
+    /** A script's own code gets this fraction of the work, and more for each byte of its memory. */
+    private static final int IDLE_SHARE = 8;
+
+    private static final int STEPS_OF_BYTE = 16;
 
     private final Script script;
 
     private final Database db;
     private final ScriptClient client;
     private final Budget budget;
+    private final UnitLimits limits;
+    private long ownSteps;
+    private long peakBytes;
 
     ScriptRun(Script script, Database db, boolean isReadOnlyCommand) {
         if (isReadOnlyCommand && script.writes() == Script.Writes.DECLARED) {
@@ -42,13 +50,14 @@ final class ScriptRun {
         }
         this.script = script;
         this.db = db;
+        this.limits = db.budget().limits();
 
         this.client =
                 new ScriptClient(
                         db.all(),
                         db.index(),
                         isReadOnlyCommand || script.writes() == Script.Writes.NONE);
-        this.budget = new Budget(this::charge, Script.MEMORY_BYTES_MAX);
+        this.budget = new Budget(this::charge, limits.scriptBytesMax());
     }
 
     /** Runs the script. The first arguments are its keys. */
@@ -71,10 +80,7 @@ final class ScriptRun {
                     new ReplyWriter(reply, client.isResp3(), db, budget));
             budget.report();
         } catch (MemoryLimitException e) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            e.getMessage()
-                                    + ", and changed nothing; let it handle less data at once"));
+            throw limits.scriptTooLarge(e);
         } finally {
             if (LARGE_READER.isHeldByCurrentThread()) {
                 LARGE_READER.unlock();
@@ -84,10 +90,21 @@ final class ScriptRun {
 
     private void charge(long steps) {
         db.budget().spend(steps);
-        if (budget.usedBytes() > SMALL_BYTES_MAX
+        if (limits.call() != null) {
+            checkOwnWork(steps, limits.call());
+        } else if (budget.usedBytes() > SMALL_BYTES_MAX
                 && db.all().context().isQuery()
                 && !LARGE_READER.isHeldByCurrentThread()) {
             LARGE_READER.lock();
+        }
+    }
+
+    /** Stops a loop that touches no data long before it has used all the work of a call. */
+    private void checkOwnWork(long steps, CallLimits call) {
+        ownSteps += steps;
+        peakBytes = Math.max(peakBytes, budget.usedBytes());
+        if (ownSteps > call.stepsMax() / IDLE_SHARE + STEPS_OF_BYTE * peakBytes) {
+            throw limits.tooMuchWork();
         }
     }
 

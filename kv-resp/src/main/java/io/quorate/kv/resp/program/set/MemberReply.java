@@ -35,7 +35,7 @@ final class MemberReply {
         if (integers.size() == size) {
             integers.values().forEach(reply::bulk);
         } else {
-            reply.raw(members.bytes());
+            reply.append(members);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.kv.resp.program.set;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Budget;
-import io.quorate.kv.resp.program.data.Ranking;
 import io.quorate.kv.resp.program.data.Tree;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -52,7 +51,7 @@ final class Merge {
                 bufferedKeys = keys.size();
                 heldKeys += bufferedKeys;
                 heldBytes += bufferedBytes;
-                Ranking.checkMemory(heldKeys, 2 * heldBytes);
+                budget.checkMemory(heldKeys, 2 * heldBytes);
             }
             return !keys.isEmpty();
         }
@@ -69,13 +68,17 @@ final class Merge {
 
     private long heldBytes;
 
-    private Merge() {}
+    private final Budget budget;
 
-    static void forEach(Budget budget, List<Tree> sets, Visitor visitor) {
-        new Merge().run(budget, sets, visitor);
+    private Merge(Budget budget) {
+        this.budget = budget;
     }
 
-    private void run(Budget budget, List<Tree> sets, Visitor visitor) {
+    static void forEach(Budget budget, List<Tree> sets, Visitor visitor) {
+        new Merge(budget).run(sets, visitor);
+    }
+
+    private void run(List<Tree> sets, Visitor visitor) {
         PriorityQueue<Cursor> cursors =
                 new PriorityQueue<>(
                         Comparator.comparing(Cursor::key)

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Budget;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Entry;
+import io.quorate.kv.resp.program.data.StoredString;
 import io.quorate.kv.resp.program.data.Type;
 import io.quorate.kv.resp.program.hash.Hash;
 import io.quorate.kv.resp.program.wire.Text;
@@ -56,9 +57,12 @@ record KeyPattern(Bytes prefix, @Nullable Bytes suffix, @Nullable Bytes field) {
         Entry entry = db.get(key);
         int bytes = Budget.KEY_STEPS + (entry == null ? key.size() : entry.storedBytes());
         db.budget().spend((long) HELD_BYTE_STEPS * bytes);
-        if (entry == null || entry.type() != (field == null ? Type.STRING : Type.HASH)) {
+        if (entry == null
+                || !(field == null ? entry.type().isString() : entry.type() == Type.HASH)) {
             return null;
         }
-        return field == null ? entry.value() : new Hash(db.view(entry)).get(field);
+        return field == null
+                ? new StoredString(db, key, entry).whole()
+                : new Hash(db.view(entry)).get(field);
     }
 }

@@ -37,6 +37,6 @@ final class Elements {
     /** Writes the elements after a header that the caller has written. */
     void writeContents(Reply target) {
         budget.checkReplySize(target.size() + (long) written.size());
-        target.raw(written.bytes());
+        target.append(written);
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Budget;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Ranking;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -49,12 +50,12 @@ public record StreamContents(
         }
 
         /**
-         * Counts strings against the memory limit of {@link Ranking#checkMemory}. Four short
-         * strings take about as much heap as one element of a {@link Ranking}.
+         * Counts strings against the memory limit of {@link Budget#checkMemory}. Four short strings
+         * take about as much heap as one element of a {@link Ranking}.
          */
         void addStrings(int count) {
             strings += count;
-            Ranking.checkMemory(strings / 4, bytes);
+            budget.checkMemory(strings / 4, bytes);
         }
     }
 

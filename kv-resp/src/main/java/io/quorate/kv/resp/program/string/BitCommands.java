@@ -9,8 +9,9 @@ import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Entry;
 import io.quorate.kv.resp.program.data.EventClass;
+import io.quorate.kv.resp.program.data.Fix;
 import io.quorate.kv.resp.program.data.Span;
-import io.quorate.kv.resp.program.data.Type;
+import io.quorate.kv.resp.program.data.StoredString;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
@@ -37,38 +38,37 @@ public final class BitCommands {
     private static void get(Database db, Request request, Reply reply) {
         Entry entry = db.get(request.get(1));
         long offset = Bits.offset(request.get(2), 1);
-        if (entry != null && entry.type() != Type.STRING) {
+        if (entry != null && !entry.type().isString()) {
             throw RespError.wrongType();
         }
-        reply.integer(entry == null ? 0 : Bits.get(entry.value(), offset, 1));
+        reply.integer(Bits.get(new StoredString(db, request.get(1), entry), offset, 1));
     }
 
     private static void set(Database db, Request request, Reply reply) {
         long offset = Bits.offset(request.get(2), 1);
         long bit = request.integer(3, 0, 1, "ERR bit is not an integer or out of range");
-        Bytes old = db.valueOrEmpty(request.get(1));
-        byte[] value = db.padded(request.get(1), old, offset / Byte.SIZE + 1);
+        StoredString value = db.string(request.get(1));
+        value.extendTo(offset / Byte.SIZE + 1);
+        reply.integer(Bits.get(value, offset, 1));
         Bits.set(value, offset, 1, bit);
-        if (!old.equals(Bytes.wrap(value))) {
-            db.update(request.get(1), Bytes.wrap(value));
-            db.announce(EventClass.STRING, "setbit", request.get(1));
+        if (value.hasChanged()) {
+            value.save("setbit");
         }
-        reply.integer(Bits.get(old, offset, 1));
     }
 
     private static void count(Database db, Request request, Reply reply) {
-        Bytes value = db.value(request.get(1));
-        if (value != null && (request.size() == 3 || request.size() > 5)) {
+        StoredString value = db.string(request.get(1));
+        if (value.exists() && (request.size() == 3 || request.size() > 5)) {
             throw RespError.syntax();
         }
-        if (value == null
+        if (!value.exists()
                 || (request.size() > 3
                         && Span.isReversed(request.integer(2), request.integer(3)))) {
             reply.integer(0);
             return;
         }
         Span bits = span(request, 2, value);
-        db.budget().spend(value.size());
+        chargeScan(db, value);
         reply.integer(bits.isEmpty() ? 0 : Bits.count(value, bits));
     }
 
@@ -77,8 +77,8 @@ public final class BitCommands {
         if (bit != 0 && bit != 1) {
             throw new RespError("ERR The bit argument must be 1 or 0.");
         }
-        Bytes value = db.value(request.get(1));
-        if (value == null) {
+        StoredString value = db.string(request.get(1));
+        if (!value.exists()) {
             reply.integer(bit == 1 ? -1 : 0);
             return;
         }
@@ -86,14 +86,20 @@ public final class BitCommands {
             throw RespError.syntax();
         }
         Span bits = span(request, 3, value);
-        db.budget().spend(value.size());
+        chargeScan(db, value);
         long found = bits.isEmpty() ? -1 : Bits.find(value, bits, bit == 1);
         boolean findsPadding = bit == 0 && request.size() < 5 && !bits.isEmpty();
         reply.integer(found < 0 && findsPadding ? bits.last() + 1 : found);
     }
 
+    /** Charges for going through a string. A long one charges for what is read of it instead. */
+    private static void chargeScan(Database db, StoredString value) {
+        boolean isLong = db.all().has(Fix.LONG_STRINGS) && value.size() > StoredString.PART_BYTES;
+        db.budget().spend(isLong ? StoredString.PART_BYTES : value.size());
+    }
+
     /** Parses {@code [start [end [BYTE|BIT]]]} into a span of bit offsets. */
-    private static Span span(Request request, int at, Bytes value) {
+    private static Span span(Request request, int at, StoredString value) {
         long start = request.size() > at ? request.integer(at) : 0;
         int unitBits =
                 switch (request.size() > at + 2 ? request.word(at + 2) : "byte") {
@@ -110,17 +116,11 @@ public final class BitCommands {
 
     private static void combine(Database db, Request request, Reply reply) {
         IntBinaryOperator operator = operator(request);
-        byte[] result = db.valueOrEmpty(request.get(3)).toByteArray();
+        byte[] result =
+                combine(db, new byte[0], db.string(request.get(3)), (zero, source) -> source);
         for (Bytes key : request.from(request.word(1).equals("not") ? 3 : 4)) {
-            Bytes source = db.valueOrEmpty(key);
-            result = Arrays.copyOf(result, Math.max(result.length, source.size()));
+            result = combine(db, result, db.string(key), operator);
             db.budget().spend(result.length);
-            for (int i = 0; i < result.length; i++) {
-                result[i] =
-                        (byte)
-                                operator.applyAsInt(
-                                        result[i], i < source.size() ? source.get(i) : 0);
-            }
         }
         if (result.length == 0) {
             db.deleteAndAnnounce(request.get(2));
@@ -129,6 +129,24 @@ public final class BitCommands {
             db.announce(EventClass.STRING, "set", request.get(2));
         }
         reply.integer(result.length);
+    }
+
+    /**
+     * Combines each byte with that of a source, and returns the array, or a longer one if the
+     * source is.
+     */
+    private static byte[] combine(
+            Database db, byte[] before, StoredString source, IntBinaryOperator operator) {
+        db.budget().checkMemory(0, 2L * source.size());
+        byte[] result =
+                source.size() > before.length ? Arrays.copyOf(before, source.size()) : before;
+        for (int at = 0; at < result.length; at += StoredString.PART_BYTES) {
+            Bytes part = source.read(at, Math.min(result.length, at + StoredString.PART_BYTES));
+            for (int i = 0; i < part.size(); i++) {
+                result[at + i] = (byte) operator.applyAsInt(result[at + i], part.get(i));
+            }
+        }
+        return result;
     }
 
     private static IntBinaryOperator operator(Request request) {

@@ -2,7 +2,7 @@ package io.quorate.kv.resp.program.string;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Database;
-import io.quorate.kv.resp.program.data.EventClass;
+import io.quorate.kv.resp.program.data.StoredString;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
@@ -36,13 +36,12 @@ record BitField(
 
     static void runAll(Database db, Request request, Reply reply) {
         List<BitField> fields = parse(request);
-        Bytes old = db.valueOrEmpty(request.get(1));
-        byte[] value = db.padded(request.get(1), old, bytesWritten(fields));
+        StoredString value = db.string(request.get(1));
+        value.extendTo(bytesWritten(fields));
         reply.array(fields.size());
         fields.forEach(field -> field.apply(value, reply));
-        if (!old.equals(Bytes.wrap(value))) {
-            db.update(request.get(1), Bytes.wrap(value));
-            db.announce(EventClass.STRING, "setbit", request.get(1));
+        if (value.hasChanged()) {
+            value.save("setbit");
         }
     }
 
@@ -109,8 +108,8 @@ record BitField(
         };
     }
 
-    private void apply(byte[] value, Reply reply) {
-        long old = wrapped(Bits.get(Bytes.wrap(value), offset, width));
+    private void apply(StoredString value, Reply reply) {
+        long old = wrapped(Bits.get(value, offset, width));
         if (action == Action.GET) {
             reply.integer(old);
             return;

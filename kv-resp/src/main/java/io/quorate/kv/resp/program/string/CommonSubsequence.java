@@ -3,7 +3,6 @@ package io.quorate.kv.resp.program.string;
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Entry;
-import io.quorate.kv.resp.program.data.Type;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
@@ -56,7 +55,7 @@ final class CommonSubsequence {
     }
 
     private static void requireString(@Nullable Entry entry) {
-        if (entry != null && entry.type() != Type.STRING) {
+        if (entry != null && !entry.type().isString()) {
             throw new RespError("ERR The specified keys must contain string values");
         }
     }

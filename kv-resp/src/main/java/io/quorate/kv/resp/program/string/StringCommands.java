@@ -12,7 +12,9 @@ import io.quorate.kv.resp.program.data.Entry;
 import io.quorate.kv.resp.program.data.EventClass;
 import io.quorate.kv.resp.program.data.Expiry;
 import io.quorate.kv.resp.program.data.Span;
+import io.quorate.kv.resp.program.data.StoredString;
 import io.quorate.kv.resp.program.data.Type;
+import io.quorate.kv.resp.program.wire.Pieces;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
@@ -25,7 +27,7 @@ public final class StringCommands {
 
     public static List<DataCommand> all() {
         return List.of(
-                read("get", 2, (db, request, reply) -> reply.bulk(db.value(request.get(1)))),
+                read("get", 2, (db, request, reply) -> db.string(request.get(1)).writeTo(reply)),
                 read("mget", -2, StringCommands::getMany),
                 read("strlen", 2, StringCommands::length),
                 read("getrange", 4, StringCommands::getRange),
@@ -48,48 +50,48 @@ public final class StringCommands {
         reply.array(request.size() - 1);
         for (Bytes key : request.from(1)) {
             Entry entry = db.get(key);
-            db.budget()
-                    .addTo(
-                            reply,
-                            entry != null && entry.type() == Type.STRING ? entry.value() : null);
+            new StoredString(db, key, entry != null && entry.type().isString() ? entry : null)
+                    .writeTo(reply);
+            db.budget().checkReplySize(reply.size());
         }
     }
 
     private static void length(Database db, Request request, Reply reply) {
-        reply.integer(db.valueOrEmpty(request.get(1)).size());
+        reply.integer(db.string(request.get(1)).size());
     }
 
     private static void getRange(Database db, Request request, Reply reply) {
         long start = request.integer(2);
         long end = request.integer(3);
-        Bytes value = db.valueOrEmpty(request.get(1));
+        StoredString value = db.string(request.get(1));
         Span span = Span.within(value.size(), start, end);
-        reply.bulk(
+        reply.bulkOf(
                 span.isEmpty() || Span.isReversed(start, end)
-                        ? Bytes.EMPTY
-                        : value.slice((int) span.first(), (int) span.last() + 1));
+                        ? new Pieces()
+                        : value.forReply((int) span.first(), (int) span.last() + 1));
     }
 
     private static void set(Database db, Request request, Reply reply) {
         SetOptions options = SetOptions.ofSet(request);
         long deadline = options.deadline(request, db);
         Bytes key = request.get(1);
-        Bytes old = options.get() ? db.value(key) : null;
+        StoredString old = options.get() ? db.string(key) : null;
+        if (old != null) {
+            old.writeTo(reply);
+        }
         boolean sets =
                 options.condition().isEmpty()
                         || options.condition().equals("xx")
-                                == (options.get() ? old != null : db.has(key));
+                                == (old != null ? old.exists() : db.has(key));
         if (sets && options.lifetime().equals("keepttl")) {
             db.update(key, request.get(2));
             db.announce(EventClass.STRING, "set", key);
         } else if (sets) {
             put(db, key, request.get(2), deadline);
         }
-        if (options.get()) {
-            reply.bulk(old);
-        } else if (sets) {
+        if (old == null && sets) {
             reply.ok();
-        } else {
+        } else if (old == null) {
             reply.nil();
         }
     }
@@ -146,12 +148,12 @@ public final class StringCommands {
     }
 
     private static void getAndSet(Database db, Request request, Reply reply) {
-        reply.bulk(db.value(request.get(1)));
+        db.string(request.get(1)).writeTo(reply);
         putPairs(db, request);
     }
 
     private static void getAndDelete(Database db, Request request, Reply reply) {
-        reply.bulk(db.value(request.get(1)));
+        db.string(request.get(1)).writeTo(reply);
         db.deleteAndAnnounce(request.get(1));
     }
 
@@ -165,17 +167,17 @@ public final class StringCommands {
         long deadline = options.deadline(request, db);
         boolean persists =
                 options.lifetime().equals("persist") && entry.deadline() != Keyspace.NEVER;
+        new StoredString(db, entry.key(), entry).writeTo(reply);
         if (persists || deadline != Keyspace.NEVER) {
-            db.put(entry.key(), entry.value(), deadline);
+            db.setDeadline(entry, deadline);
             db.announceDeadline(entry.key(), deadline);
         }
-        reply.bulk(entry.value());
     }
 
     private static void append(Database db, Request request, Reply reply) {
-        Bytes value = db.valueOrEmpty(request.get(1)).concat(request.get(2));
-        db.update(request.get(1), value);
-        db.announce(EventClass.STRING, "append", request.get(1));
+        StoredString value = db.string(request.get(1));
+        value.write(value.size(), request.get(2));
+        value.save("append");
         reply.integer(value.size());
     }
 
@@ -190,10 +192,10 @@ public final class StringCommands {
             length(db, request, reply);
             return;
         }
-        byte[] value = db.padded(key, db.valueOrEmpty(key), offset + patch.size());
-        patch.copyTo(value, (int) offset);
-        db.update(key, Bytes.wrap(value));
-        db.announce(EventClass.STRING, "setrange", key);
-        reply.integer(value.length);
+        StoredString value = db.string(key);
+        db.checkSizeLimits(key, offset + patch.size());
+        value.write((int) offset, patch);
+        value.save("setrange");
+        reply.integer(value.size());
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.kv.resp.program.wire;
 
 import io.quorate.api.Bytes;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +12,7 @@ public final class Reply {
     public static final Bytes OK = Text.bytes("+OK\r\n");
 
     private final boolean resp3;
-    private byte[] buffer = new byte[24];
-    private int size;
+    private final Pieces out = new Pieces();
 
     public Reply(boolean resp3) {
         this.resp3 = resp3;
@@ -22,8 +20,11 @@ public final class Reply {
 
     /** Encodes an error, which is the same in RESP2 and RESP3. */
     public static Bytes of(RespError error) {
-        String line = String.valueOf(error.getMessage()).replace('\r', ' ').replace('\n', ' ');
-        return new Reply(false).line('-', line).bytes();
+        return new Reply(false).error(error).bytes();
+    }
+
+    public Reply error(RespError error) {
+        return line('-', String.valueOf(error.getMessage()).replace('\r', ' ').replace('\n', ' '));
     }
 
     public boolean isResp3() {
@@ -32,7 +33,7 @@ public final class Reply {
 
     /** The number of bytes written so far. */
     public int size() {
-        return size;
+        return out.size();
     }
 
     public Reply ok() {
@@ -75,6 +76,12 @@ public final class Reply {
     /** Writes a bulk string, or nil for null. */
     public Reply bulk(@Nullable Bytes value) {
         return value == null ? nil() : header('$', value.size()).raw(value).endLine();
+    }
+
+    /** Writes a bulk string that is given in pieces. */
+    public Reply bulkOf(Pieces value) {
+        header('$', value.size()).out.add(value);
+        return endLine();
     }
 
     /** Writes a verbatim string, which interactive clients show without quotes. */
@@ -138,14 +145,23 @@ public final class Reply {
 
     /** Appends bytes that are already encoded. */
     public Reply raw(Bytes bytes) {
-        reserve(bytes.size() + 2);
-        bytes.copyTo(buffer, size);
-        size += bytes.size();
+        out.add(bytes);
+        return this;
+    }
+
+    /** Appends what another reply has so far. */
+    public Reply append(Reply other) {
+        out.add(other.out);
         return this;
     }
 
     public Bytes bytes() {
-        return Bytes.wrap(buffer, 0, size);
+        return out.join();
+    }
+
+    /** The same as {@link #bytes}, without copying a large reply. */
+    public List<Bytes> pieces() {
+        return out.toList();
     }
 
     private Reply header(char type, int number) {
@@ -153,23 +169,16 @@ public final class Reply {
     }
 
     private Reply line(char type, String text) {
-        reserve(text.length() + 3);
-        buffer[size++] = (byte) type;
+        out.add(type);
         for (int i = 0; i < text.length(); i++) {
-            buffer[size++] = (byte) text.charAt(i);
+            out.add(text.charAt(i));
         }
         return endLine();
     }
 
     private Reply endLine() {
-        buffer[size++] = '\r';
-        buffer[size++] = '\n';
+        out.add('\r');
+        out.add('\n');
         return this;
-    }
-
-    private void reserve(int bytes) {
-        if (size + bytes > buffer.length) {
-            buffer = Arrays.copyOf(buffer, Math.max(size + bytes, 2 * buffer.length));
-        }
     }
 }

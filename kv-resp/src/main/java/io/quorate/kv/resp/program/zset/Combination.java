@@ -2,7 +2,6 @@ package io.quorate.kv.resp.program.zset;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Budget;
-import io.quorate.kv.resp.program.data.Ranking;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -129,7 +128,7 @@ final class Combination {
         budget.spend(LOOKUP_STEPS + (long) scored.member().size());
         if (members.put(scored.member(), scored) == null) {
             memberBytes += scored.member().size();
-            Ranking.checkMemory(members.size(), memberBytes);
+            budget.checkMemory(members.size(), memberBytes);
         }
         return true;
     }

@@ -162,9 +162,12 @@ class GrowingRepliesTest {
 
     private static String run(Databases databases, String line) {
         return Text.of(
-                databases.execute(
-                        0,
-                        new Request(Stream.of(line.split(" ", -1)).map(Text::bytes).toList()),
-                        false));
+                databases
+                        .execute(
+                                0,
+                                new Request(
+                                        Stream.of(line.split(" ", -1)).map(Text::bytes).toList()),
+                                false)
+                        .bytes());
     }
 }

@@ -49,8 +49,9 @@ class RankingTest {
 
     @Test
     void emptyElementsNeedMemoryToo() {
-        Ranking.checkMemory(100_000, 0);
-        assertThatThrownBy(() -> Ranking.checkMemory(1_000_000, 0)).isInstanceOf(KvException.class);
+        new CountingBudget().checkMemory(100_000, 0);
+        assertThatThrownBy(() -> new CountingBudget().checkMemory(1_000_000, 0))
+                .isInstanceOf(KvException.class);
     }
 
     /** Replicas on different versions of Java must stop at the same point. */

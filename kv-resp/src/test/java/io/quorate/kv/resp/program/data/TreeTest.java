@@ -289,7 +289,7 @@ class TreeTest implements KvProgram {
                         random,
                         Databases.TYPED_VERSION,
                         new CommandTable<>(List.of(command)));
-        assertThat(databases.execute(0, new Request(List.of(Bytes.utf8("test"))), false))
+        assertThat(databases.execute(0, new Request(List.of(Bytes.utf8("test"))), false).bytes())
                 .isEqualTo(Bytes.EMPTY);
         databases.writeBack();
         steps = context.work().steps();

@@ -189,13 +189,13 @@ class DumpCommandsTest {
         RdbOutput list = new RdbOutput().unsignedByte(RdbType.LIST.code()).number(1);
         Bytes large = Footer.append(list.string(Bytes.wrap(new byte[(1 << 20) + 1])).bytes());
         assertThat(program.ask("restore", "k", 0, large)).contains("kv.value_bytes_max");
-        RdbOutput many = new RdbOutput().unsignedByte(RdbType.LIST.code()).number(500_000);
+        RdbOutput many = new RdbOutput().unsignedByte(RdbType.LIST.code()).number(600_000);
         assertThat(
                         program.ask(
                                 "restore",
                                 "k",
                                 0,
-                                Footer.append(many.raw(Bytes.wrap(new byte[500_000])).bytes())))
+                                Footer.append(many.raw(Bytes.wrap(new byte[600_000])).bytes())))
                 .contains("bytes of memory");
         assertThat(program.ask("dbsize")).isEqualTo(":0");
     }

@@ -114,8 +114,9 @@ class HashCommandsTest {
         assertThat(client.ask("hset " + "k".repeat(4_097) + " a 1")).contains("kv.key_bytes_max");
         assertThat(client.ask("dbsize")).isEqualTo(":0");
         assertThat(client.ask("hset h a", Stream.of(large.substring(1)))).isEqualTo(":1");
-        assertThat(client.ask("hmget h" + " a".repeat(9))).contains("the reply exceeds");
-        assertThat(client.ask("hrandfield h -9 withvalues")).contains("the reply exceeds");
+        client.node.limitMemory(8 << 20);
+        assertThat(client.ask("hmget h" + " a".repeat(9))).contains("a reply needs more");
+        assertThat(client.ask("hrandfield h -9 withvalues")).contains("a reply needs more");
     }
 
     @Test

@@ -116,8 +116,9 @@ class ListCommandsTest {
             assertThat(client.ask(start, Stream.of(largest + "x"))).contains("kv.value_bytes_max");
         }
         assertThat(client.ask("rpoplpush l " + "k".repeat(4_097))).contains("kv.key_bytes_max");
-        assertThat(client.ask("lrange l 0 -1")).contains("the reply exceeds");
-        assertThat(client.ask("lpop l 9")).contains("the reply exceeds");
+        client.node.limitMemory(8 << 20);
+        assertThat(client.ask("lrange l 0 -1")).contains("a reply needs more");
+        assertThat(client.ask("lpop l 9")).contains("a reply needs more");
         assertThat(client.ask("llen l")).isEqualTo(":9");
     }
 

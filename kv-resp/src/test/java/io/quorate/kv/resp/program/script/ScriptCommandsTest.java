@@ -54,12 +54,13 @@ class ScriptCommandsTest {
 
     @Test
     void hugeRepliesAndCommandsAreRefused() {
+        frontEnd.node.limitMemory(8 << 20);
         assertThat(
                         client.ask(
                                 eval(
                                         "local t = {('x'):rep(1e4)} for i = 1, 60 do t = {t, t} end return t")))
-                .startsWith("-ERR the reply exceeds");
-        assertThat(client.ask(eval("error(('x'):rep(9e6))"))).startsWith("-ERR the reply exceeds");
+                .startsWith("-ERR a reply needs more");
+        assertThat(client.ask(eval("error(('x'):rep(9e6))"))).startsWith("-ERR a reply needs more");
         assertThat(client.ask(eval("local s = ('x'):rep(5e6) return redis.pcall('del', s, s)")))
                 .startsWith("-ERR a command of a script may have at most");
     }
@@ -110,7 +111,7 @@ class ScriptCommandsTest {
     void aKnownScriptIsNotWrittenAgain() {
         String large = eval("return 1 --" + "x".repeat(20_000));
         client.ask(large);
-        frontEnd.node.changedBytesMax = 10_000;
+        frontEnd.node.limitMemory(10_000);
         assertThat(client.ask(large)).isEqualTo(":1");
         assertThat(client.ask(large.replace("1", "2"))).startsWith("-ERR");
     }

@@ -125,7 +125,8 @@ class SetCommandsTest {
                 .contains("kv.value_bytes_max");
         assertThat(client.ask("smove s " + longKey + " a")).contains("kv.key_bytes_max");
         assertThat(client.ask("sunionstore " + longKey + " s")).contains("kv.key_bytes_max");
-        assertThat(client.ask("srandmember s -9223372036854775807")).contains("the reply exceeds");
+        client.node.limitMemory(8 << 20);
+        assertThat(client.ask("srandmember s -9223372036854775807")).contains("a reply needs more");
         assertThat(client.strings("smembers s")).containsExactly("a");
     }
 

@@ -123,8 +123,9 @@ class LargeStreamsTest {
         fill(64, "v".repeat(1 << 19));
         assertThat(client.ask("xrange s - + count 15")).startsWith("*15 ");
         long stepsOfFullReply = node.lastSteps;
+        node.limitMemory(8 << 20);
 
-        assertThat(client.ask(request)).startsWith("-ERR").contains("the reply exceeds");
+        assertThat(client.ask(request)).startsWith("-ERR").contains("a reply needs more");
         assertThat(node.lastSteps).isLessThan(2 * stepsOfFullReply);
     }
 

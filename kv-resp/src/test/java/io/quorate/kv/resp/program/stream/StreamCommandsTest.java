@@ -21,7 +21,13 @@ class StreamCommandsTest {
     private final TestFrontEnd.Peer client = frontEnd.connect();
 
     @Test
-    void answersAsRecordedAndKeepsItsStoredFormat() {
+    void answersAsRecorded() {
+        TRANSCRIPT.check(client);
+    }
+
+    @Test
+    void keepsTheStoredFormatOfVersion3() {
+        node.version = 3;
         TRANSCRIPT.check(client);
         assertThat(node.store.digest().hash().toHex())
                 .as("another state needs a new version of the program")

@@ -41,7 +41,8 @@ class SortedSetCommandsTest {
     }
 
     @Test
-    void keepsItsStoredFormat() {
+    void keepsTheStoredFormatOfVersion3() {
+        frontEnd.node.version = 3;
         program.ask("zadd", "small", "-inf", "a", "-0", "b", "0.1", "");
         program.fill("zadd", "large", 2_000, i -> Stream.of(i % 100 - 50.5, "member" + i));
         program.ask("zremrangebyscore", "large", -10, 10);
@@ -150,9 +151,10 @@ class SortedSetCommandsTest {
         }
         assertThat(program.ask("zunionstore", "k".repeat(4_097), 1, "z"))
                 .contains("kv.key_bytes_max");
-        assertThat(program.ask("zrange", "z", 0, -1)).contains("the reply exceeds");
-        assertThat(program.ask("zpopmin", "z", 9)).contains("the reply exceeds");
-        assertThat(program.ask("zrandmember", "z", -1_000)).contains("the reply exceeds");
+        frontEnd.node.limitMemory(8 << 20);
+        assertThat(program.ask("zrange", "z", 0, -1)).contains("a reply needs more");
+        assertThat(program.ask("zpopmin", "z", 9)).contains("a reply needs more");
+        assertThat(program.ask("zrandmember", "z", -1_000)).contains("a reply needs more");
         assertThat(program.ask("zcard", "z")).isEqualTo(":9");
     }
 
