@@ -98,6 +98,11 @@ class EtcdMigrationTest {
 
     /** Runs a migration that tells a listener the number of each page that it has copied. */
     private MigrationResult migrate(IntConsumer afterPage) throws InterruptedException {
+        return migrate(source.address(0), afterPage);
+    }
+
+    private MigrationResult migrate(String from, IntConsumer afterPage)
+            throws InterruptedException {
         AtomicInteger pages = new AtomicInteger();
         try (KvClient client =
                 KvClient.create(KvClientConfig.of(List.of(target.node(0).clientAddress())))) {
@@ -105,7 +110,7 @@ class EtcdMigrationTest {
                     .named("etcd")
                     .migrate(
                             new MigrationSource(
-                                    source.address(0),
+                                    from,
                                     Optional.empty(),
                                     Optional.empty(),
                                     Optional.empty(),
@@ -150,6 +155,60 @@ class EtcdMigrationTest {
         assertThat(again.exit()).isOne();
         assertThat(again.err()).contains("the cluster refuses the copy");
         assertThat(to.from("\0").getCount()).isEqualTo(KEYS - 1);
+
+        to.put("extra", "v");
+        Quorate.Result itself = migrate("--from", target.address(0), "--replace");
+        assertThat(itself.err()).contains("the cluster itself");
+        assertThat(to.from("\0").getCount()).isEqualTo(KEYS);
+
+        assertThat(migrate("--from", source.address(0), "--replace").exit()).isZero();
+        assertThat(to.from("\0").getKvsList()).isEqualTo(from.from("\0").getKvsList());
+    }
+
+    private String status() {
+        return Quorate.runHere("status", "--json", "--endpoints", target.node(0).clientAddress())
+                .out();
+    }
+
+    @Test
+    void emptySourceAndValuesThatAreTooLargeAreNamedAndAFailureShowsInTheStatus()
+            throws IOException {
+        source =
+                new EtcdCluster(
+                        directory.resolve("source"), "raft", 1, "etcd.request_bytes_max=4MiB");
+        String from = "--from=" + source.address(0);
+        assertThat(migrate(from).err()).contains("--allow-empty");
+
+        source.client(0).put("big", "v".repeat(3_000_000));
+        Quorate.Result failed = migrate(from);
+        assertThat(failed.exit()).isOne();
+        assertThat(failed.err()).contains("\"big\"", "etcd.request_bytes_max to at least 3000073");
+        assertThat(target.client(0).from("\0").getCount()).isZero();
+        EtcdCluster.await(() -> status().contains("quorate kv delete quorate-migrate/etcd"));
+
+        source.client(0).put("big", "v".repeat(1_800_000));
+        Quorate.Result copied = migrate(from);
+        assertThat(copied.exit()).isZero();
+        assertThat(copied.err()).contains("cannot write \"big\"");
+        EtcdCluster.await(() -> !status().contains("quorate-migrate"));
+    }
+
+    @Test
+    void sourceThatIsReplacedDuringTheCopyFailsIt() throws IOException {
+        startSource();
+        EtcdCluster other = new EtcdCluster(directory.resolve("other"), "raft", 1);
+        EtcdClient client = other.client(0);
+        IntStream.range(0, 2 * KEYS).forEach(number -> client.put("k", "v"));
+        EtcdCluster first = source;
+        source = other;
+
+        assertThatThrownBy(
+                        () ->
+                                migrate(
+                                        first.address(0) + "," + other.address(0),
+                                        page -> first.close()))
+                .hasMessageContaining("was replaced");
+        assertThat(target.client(0).from("\0").getCount()).isZero();
     }
 
     @Test
@@ -233,7 +292,9 @@ class EtcdMigrationTest {
         assertThat(migrate(from).exit()).isEqualTo(6);
         assertThat(migrate(from, tls).err()).contains("user name is empty", "--from-user");
         Path password = Files.writeString(directory.resolve("password"), token.secret() + "\n");
-        assertThat(migrate(from, tls, "--from-user=root", "--from-password-file=" + password).out())
-                .startsWith("copied 1 key and 0 leases as of revision 2");
+        Quorate.Result copied =
+                migrate(from, tls, "--from-user=root", "--from-password-file=" + password);
+        assertThat(copied.err()).contains("the cluster is open");
+        assertThat(copied.out()).startsWith("copied 1 key and 0 leases as of revision 2");
     }
 }

@@ -67,6 +67,20 @@ class RedisMigrationTest {
     }
 
     @Test
+    void refusesToCopyTheClusterIntoItself() throws IOException {
+        Node node = start("only");
+        try (Jedis client = connect(node)) {
+            client.set("k", "v");
+
+            Quorate.Result result = migrate(node, node, "--replace");
+
+            assertThat(result.exit()).isOne();
+            assertThat(result.err()).contains("the cluster itself");
+            assertThat(client.keys("*")).containsExactly("k");
+        }
+    }
+
+    @Test
     void namesTheKeysThatItLeavesOutAndReplacesIfAsked() throws IOException {
         Node source =
                 start(

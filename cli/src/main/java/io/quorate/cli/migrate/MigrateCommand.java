@@ -10,6 +10,7 @@ import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.cli.command.Warning;
+import io.quorate.kv.KvStore;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientException;
@@ -18,13 +19,18 @@ import io.quorate.kv.migration.MigrationProvider;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.MigrationTarget;
+import io.quorate.kv.migration.UnfinishedCopy;
+import io.quorate.kv.v1.FrontEndStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -87,9 +93,10 @@ final class MigrateCommand extends BaseCommand {
 
     private int migrate(MigrationSource source, KvClient client) throws InterruptedException {
         ProgressLine progress = new ProgressLine(err(), "keys");
+        Target target = new Target(client, progress);
         MigrationResult result;
         try {
-            result = provider.migrate(source, new Target(client, progress));
+            result = provider.migrate(source, target);
         } catch (MigrationException e) {
             throw new KvClientException(e.code(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
@@ -97,6 +104,7 @@ final class MigrateCommand extends BaseCommand {
         } finally {
             progress.clear();
         }
+        target.end();
         report(toJson(result.fields()), result.text());
         return result.isComplete() ? ExitCode.DONE : ExitCode.FAILED;
     }
@@ -117,6 +125,8 @@ final class MigrateCommand extends BaseCommand {
     private final class Target implements MigrationTarget {
         private final KvClient client;
         private final ProgressLine progress;
+        private Optional<Bytes> record = Optional.empty();
+        private @Nullable List<FrontEndStatus> frontEnds;
 
         Target(KvClient client, ProgressLine progress) {
             this.client = client;
@@ -131,6 +141,46 @@ final class MigrateCommand extends BaseCommand {
         @Override
         public boolean isInvalid(Throwable failure) {
             return failure instanceof KvClientException refused && refused.isInvalid();
+        }
+
+        @Override
+        public void begin(UnfinishedCopy copy) {
+            record = Optional.of(Bytes.utf8(copy.key()));
+            client.now()
+                    .put(
+                            KvStore.DEFAULT_COLUMN_FAMILY,
+                            record.get(),
+                            Bytes.utf8(copy.description()));
+        }
+
+        void end() {
+            record.ifPresent(key -> client.now().delete(KvStore.DEFAULT_COLUMN_FAMILY, key));
+        }
+
+        private List<FrontEndStatus> frontEnds() {
+            if (frontEnds == null) {
+                frontEnds = client.status(false).join().getFrontEndsList();
+            }
+            return frontEnds;
+        }
+
+        @Override
+        public OptionalLong requestBytesMax(String protocol) {
+            return frontEnds().stream()
+                    .filter(
+                            each ->
+                                    each.getProtocol().equals(protocol)
+                                            && each.hasRequestBytesMax())
+                    .mapToLong(FrontEndStatus::getRequestBytesMax)
+                    .findFirst();
+        }
+
+        @Override
+        public void onProtectedSource() {
+            if (frontEnds().stream().anyMatch(FrontEndStatus::getOpen)) {
+                warn(
+                        "the source asks for credentials, but the cluster is open to all who can reach it: users are not copied; set server.users, or require client certificates");
+            }
         }
 
         @Override

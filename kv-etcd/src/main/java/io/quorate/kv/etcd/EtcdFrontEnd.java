@@ -16,6 +16,7 @@ import io.quorate.kv.protocol.WriteObstacle;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
 /**
@@ -31,12 +32,14 @@ final class EtcdFrontEnd implements KvFrontEnd {
                     "wait for it; if it was interrupted, run 'quorate migrate' again");
 
     private final EtcdStore store;
+    private final StoreSettings settings;
     private final Spool spool;
     private final EtcdServices services;
     private final KvFrontEnd server;
 
     EtcdFrontEnd(FrontEndContext context, KvNode node, EtcdStore store, StoreSettings settings) {
         this.store = store;
+        this.settings = settings;
         this.spool = Spool.in(node::scratchFolder, settings.spoolBytesMax());
         this.services =
                 new EtcdServices(node, store, spool, settings.version(), context.tls().isPresent());
@@ -52,6 +55,11 @@ final class EtcdFrontEnd implements KvFrontEnd {
     @Override
     public OptionalInt openConnections() {
         return server.openConnections();
+    }
+
+    @Override
+    public OptionalLong requestBytesMax() {
+        return OptionalLong.of(settings.requestBytesMax());
     }
 
     @Override

@@ -13,6 +13,11 @@ import java.util.ServiceLoader;
  */
 public interface MigrationProvider extends Provider {
 
+    /**
+     * The flag that accepts a source without keys, which is otherwise taken for a wrong address.
+     */
+    String ALLOW_EMPTY = "--allow-empty";
+
     /** The paragraphs of the command's help that follow the {@link #description}. */
     List<String> details();
 

@@ -31,6 +31,11 @@ public record MigrationSource(
         this(address, tls, user, password, timeout, Set.of());
     }
 
+    /** Whether the options give a password or a certificate. */
+    public boolean hasCredentials() {
+        return password.isPresent() || tls.flatMap(KvTls::certificate).isPresent();
+    }
+
     /** Omits the password, and also the address, which may contain a password. */
     @Override
     public String toString() {

@@ -2,6 +2,7 @@ package io.quorate.kv.migration;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** The cluster that a migration writes to, and the terminal that shows its progress. */
@@ -19,6 +20,23 @@ public interface MigrationTarget {
     default boolean isInvalid(Throwable failure) {
         return false;
     }
+
+    /**
+     * Call this before the first change. The cluster's status shows the copy from then on, until
+     * the provider has returned a result.
+     */
+    default void begin(UnfinishedCopy copy) {}
+
+    /** The largest request that a node takes over a protocol; empty if it does not say. */
+    default OptionalLong requestBytesMax(String protocol) {
+        return OptionalLong.empty();
+    }
+
+    /**
+     * Says that the source has asked for credentials, which leads to a warning if the cluster does
+     * not.
+     */
+    default void onProtectedSource() {}
 
     /** Shows how many keys are copied. Cheap enough to call for each key. */
     void showProgress(long keys, long total);

@@ -3,6 +3,7 @@ package io.quorate.kv.protocol;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** Serves a node's clients over one protocol. */
 public interface KvFrontEnd extends AutoCloseable {
@@ -16,6 +17,11 @@ public interface KvFrontEnd extends AutoCloseable {
      */
     default OptionalInt openConnections() {
         return OptionalInt.empty();
+    }
+
+    /** The largest request, for the status; empty if the protocol has no limit of its own. */
+    default OptionalLong requestBytesMax() {
+        return OptionalLong.empty();
     }
 
     /** The program that this protocol's writes call. The node checks that it can be called. */

@@ -51,7 +51,10 @@ public enum ConcernKind {
      */
     MEMBER_BEHIND,
     /** The cluster's time differs from the clocks of its nodes. */
-    CLUSTER_TIME;
+    CLUSTER_TIME,
+
+    /** A copy by {@code quorate migrate} is running, has failed or was killed. */
+    MIGRATION;
 
     /** The name in the status and the metrics, such as {@code certificate-expiry}. */
     public String word() {

@@ -1,9 +1,12 @@
 package io.quorate.server.status;
 
 import io.quorate.admin.status.AdvertisedAddress;
+import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvFrontEnd;
+import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.config.ClientAccess;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.NodeConfig;
 import jakarta.inject.Singleton;
@@ -78,6 +81,14 @@ public final class OpenPorts implements StatusPart {
         return AdvertisedAddress.of(listening, config.self(), config.members());
     }
 
+    private boolean isOpen() {
+        ClientAccess access = config.clients();
+        boolean needsCertificate =
+                access.tls().flatMap(KvTls::trust).isPresent()
+                        && access.certificates() == FrontEndContext.ClientCertificates.REQUIRED;
+        return access.users().isEmpty() && !needsCertificate;
+    }
+
     @Override
     public void addTo(StatusReply.Builder status) {
         byProtocol.forEach(
@@ -87,7 +98,9 @@ public final class OpenPorts implements StatusPart {
                                     .setProtocol(protocol)
                                     .setAddress(port.address())
                                     .setTls(config.clients().tls().isPresent())
+                                    .setOpen(isOpen())
                                     .setCalls(port.calls().sum());
+                    port.frontEnd().requestBytesMax().ifPresent(frontEnd::setRequestBytesMax);
                     port.frontEnd().openConnections().ifPresent(frontEnd::setConnections);
                 });
         http.ifPresent(

@@ -33,43 +33,48 @@ final class Copy {
     private final StoreImport store;
     private final MigrationTarget target;
     private final long revision;
+    private final long total;
+    private final OversizedKeys oversized;
     private final Set<Long> askedLeases = new HashSet<>();
     private long pageKeys = PAGE_KEYS_FIRST;
     private long keys;
     private long bytes;
     private int leases;
 
-    Copy(SourceClient source, StoreImport store, MigrationTarget target, long revision) {
+    /**
+     * @param present the result of {@link #present}
+     */
+    Copy(SourceClient source, StoreImport store, MigrationTarget target, RangeResponse present) {
         this.source = source;
         this.store = store;
         this.target = target;
-        this.revision = revision;
+        this.revision = present.getHeader().getRevision();
+        this.total = present.getCount();
+        this.oversized = new OversizedKeys(target);
     }
 
-    /** The source's present revision. The read fails unless the user may read all keys. */
-    static long presentRevision(SourceClient source) throws InterruptedException {
+    /**
+     * The source's present revision and its number of keys. The read fails unless the user may read
+     * all keys.
+     */
+    static RangeResponse present(SourceClient source) throws InterruptedException {
         return source.range(
-                        RangeRequest.newBuilder()
-                                .setKey(ALL)
-                                .setRangeEnd(ALL)
-                                .setCountOnly(true)
-                                .build())
-                .getHeader()
-                .getRevision();
+                RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setCountOnly(true).build());
     }
 
     /**
      * Imports all leases and keys into the store.
      *
-     * @throws SourceException with the code OUT_OF_RANGE if the source compacts the revision that
-     *     is being copied
+     * @throws SourceException also if the source compacts the revision that is being copied
      */
     void run() throws InterruptedException {
         addLeases(source.leases());
         ByteString from = ALL;
         while (true) {
             RangeResponse page = readPage(from);
-            long total = keys + page.getCount();
+            if (keys + page.getCount() != total) {
+                throw source.replaced("revision " + revision + " has other keys than before");
+            }
             addKeys(page.getKvsList());
             target.showProgress(keys, total);
             if (!page.getMore()) {
@@ -110,6 +115,7 @@ final class Copy {
                         .filter(lease -> lease != 0 && !askedLeases.contains(lease))
                         .distinct()
                         .toList());
+        page.forEach(oversized::check);
         store.addKeys(page);
         keys += page.size();
         bytes +=
@@ -133,6 +139,10 @@ final class Copy {
             askedLeases.addAll(part);
             leases += alive.size();
         }
+    }
+
+    OversizedKeys oversized() {
+        return oversized;
     }
 
     long keys() {

@@ -5,9 +5,12 @@ import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.MigrationTarget;
 import java.util.List;
+import java.util.Map;
 
 /** {@code quorate migrate etcd}. */
 public final class EtcdMigrationProvider implements MigrationProvider {
+
+    static final String REPLACE = "--replace";
 
     public EtcdMigrationProvider() {}
 
@@ -25,7 +28,16 @@ public final class EtcdMigrationProvider implements MigrationProvider {
     public List<String> details() {
         return List.of(
                 "Stop the writers first: later changes are not copied. Keys keep their revisions, and the cluster continues above the source's revision. --from may list several members, separated by commas.",
-                "The cluster must have no keys or leases of etcd's API, and refuses that API during the copy. If the command is killed, repeat it.");
+                "Without --replace, the cluster must have no keys or leases of etcd's API. It refuses that API during the copy. If the command is killed, repeat it.");
+    }
+
+    @Override
+    public Map<String, String> flags() {
+        return Map.of(
+                REPLACE,
+                "First deletes all keys and leases of etcd's API in the cluster.",
+                ALLOW_EMPTY,
+                "Accepts a source without keys.");
     }
 
     @Override
@@ -40,7 +52,7 @@ public final class EtcdMigrationProvider implements MigrationProvider {
     public MigrationResult migrate(MigrationSource source, MigrationTarget target)
             throws InterruptedException {
         try (SourceClient client = new SourceClient(source)) {
-            return new Migration(client, target).run();
+            return new Migration(source, client, target).run();
         }
     }
 }

@@ -1,22 +1,29 @@
 package io.quorate.kv.etcd.migrate;
 
-import io.grpc.Status;
+import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.store.StoreContents;
 import io.quorate.kv.etcd.store.StoreImport;
+import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.migration.MigrationException;
+import io.quorate.kv.migration.MigrationProvider;
 import io.quorate.kv.migration.MigrationResult;
+import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.MigrationTarget;
+import io.quorate.kv.migration.UnfinishedCopy;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 
 /**
  * Fills an empty cluster with a {@link Copy} of the source etcd cluster. If the source fails or the
  * cluster refuses the copy, whatever was copied is discarded.
  */
 final class Migration {
-
     /**
      * The most attempts to copy. An attempt fails if the source compacts the revision that is being
      * copied.
@@ -25,16 +32,20 @@ final class Migration {
 
     private static final String FAILED = "FAILED";
 
+    private final MigrationSource options;
     private final SourceClient source;
     private final MigrationTarget target;
+    private boolean hasCleared;
 
-    Migration(SourceClient source, MigrationTarget target) {
+    Migration(MigrationSource options, SourceClient source, MigrationTarget target) {
+        this.options = options;
         this.source = source;
         this.target = target;
     }
 
     MigrationResult run() throws InterruptedException {
         try {
+            prepare();
             for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
                 Optional<MigrationResult> result = copyPresent();
                 if (result.isPresent()) {
@@ -46,12 +57,58 @@ final class Migration {
         } catch (EtcdException e) {
             throw new MigrationException(FAILED, "the cluster refuses the copy: " + e.getMessage());
         } catch (InterruptedException e) {
-            throw new MigrationException(FAILED, "interrupted; nothing was copied");
+            throw failure("interrupted");
         }
         throw new MigrationException(
                 FAILED,
-                "the source was compacted during each of %d attempts, and nothing was copied: stop its writers, and try again"
-                        .formatted(ATTEMPTS_MAX));
+                "the source was compacted during each of %d attempts%s: stop its writers, and try again"
+                        .formatted(ATTEMPTS_MAX, state()));
+    }
+
+    private Bytes call(ProgramCall call) {
+        return target.call(call).join();
+    }
+
+    /** Checks both sides, and empties the cluster if that was asked for. */
+    private void prepare() throws InterruptedException {
+        if (Copy.present(source).getCount() == 0
+                && !options.flags().contains(MigrationProvider.ALLOW_EMPTY)) {
+            throw failure(
+                    "the source has no keys: check --from, or add "
+                            + MigrationProvider.ALLOW_EMPTY);
+        }
+        StoreContents contents = new StoreContents(this::call);
+        boolean isEmpty = contents.isEmpty();
+        if (!isEmpty && isTheCluster(contents)) {
+            throw failure("the source is the cluster itself: check --from");
+        }
+        if (!isEmpty && !options.flags().contains(EtcdMigrationProvider.REPLACE)) {
+            throw failure(
+                    "the cluster refuses the copy, since it has keys or leases of etcd's API: "
+                            + EtcdMigrationProvider.REPLACE
+                            + " deletes them first");
+        }
+        if (options.hasCredentials()) {
+            target.onProtectedSource();
+        }
+        target.begin(UnfinishedCopy.of("etcd", "the copy of etcd at " + options.address()));
+        if (!isEmpty) {
+            hasCleared = true;
+            contents.deleteAll();
+        }
+    }
+
+    /**
+     * Names and ids may be equal by chance, but only the cluster knows a lease that it has just
+     * granted.
+     */
+    private boolean isTheCluster(StoreContents contents) throws InterruptedException {
+        long lease = contents.grantLease();
+        try {
+            return source.timesToLive(List.of(lease)).get(0).getGrantedTTL() > 0;
+        } finally {
+            contents.revoke(List.of(lease));
+        }
     }
 
     /**
@@ -59,16 +116,17 @@ final class Migration {
      * meanwhile.
      */
     private Optional<MigrationResult> copyPresent() throws InterruptedException {
-        long revision = Copy.presentRevision(source);
-        StoreImport store = StoreImport.begin(call -> target.call(call).join());
-        Copy copy = new Copy(source, store, target, revision);
+        RangeResponse present = Copy.present(source);
+        long revision = present.getHeader().getRevision();
+        StoreImport store = StoreImport.begin(this::call);
+        Copy copy = new Copy(source, store, target, present);
         long newest;
         try {
             copy.run();
-            newest = Copy.presentRevision(source);
+            newest = Copy.present(source).getHeader().getRevision();
         } catch (SourceException | EtcdException | InterruptedException e) {
             store.abort();
-            if (e instanceof SourceException failed && failed.code() == Status.Code.OUT_OF_RANGE) {
+            if (e instanceof SourceException failed && failed.isCompacted()) {
                 target.warn(
                         "the source has compacted revision "
                                 + revision
@@ -77,18 +135,33 @@ final class Migration {
             }
             throw e;
         } catch (RuntimeException e) {
-            target.warn(
-                    "the copy is unfinished: the cluster refuses etcd's API until you repeat this command");
-            throw e;
+            throw afterClusterFailure(e, store, copy);
         }
         if (newest > revision) {
             target.warn(
-                    "the source has changed during the copy: its revisions %d to %d are not copied"
-                            .formatted(revision + 1, newest));
+                    "the source is still being written: its revisions %d to %d are not copied; stop its writers, and repeat the command with %s"
+                            .formatted(revision + 1, newest, EtcdMigrationProvider.REPLACE));
         }
+        copy.oversized().warn(target);
         // The store starts above the source's newest revision, so that it never reuses a revision
         // that a client has seen.
         return Optional.of(result(copy, revision, newest, store.finish(newest)));
+    }
+
+    private RuntimeException afterClusterFailure(RuntimeException e, StoreImport store, Copy copy) {
+        Throwable cause =
+                e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+        if (target.isInvalid(cause)) {
+            store.abort();
+            return failure(
+                    "the cluster refuses the copy: "
+                            + copy.oversized()
+                                    .problem()
+                                    .orElse(String.valueOf(cause.getMessage())));
+        }
+        target.warn(
+                "the copy is unfinished: the cluster refuses etcd's API until you repeat this command");
+        return e;
     }
 
     private static MigrationResult result(Copy copy, long copied, long newest, long revision) {
@@ -99,6 +172,7 @@ final class Migration {
         fields.put("copiedRevision", copied);
         fields.put("sourceRevision", newest);
         fields.put("revision", revision);
+        fields.put("oversizedKeys", copy.oversized().count());
         return new MigrationResult(
                 "copied %s and %s as of revision %d; the cluster is at revision %d"
                         .formatted(
@@ -114,12 +188,24 @@ final class Migration {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    private static MigrationException failure(SourceException e) {
-        String message = e.getMessage() + "; nothing was copied";
+    private String state() {
+        return "; nothing was copied"
+                + (hasCleared ? ", and the cluster's former keys are deleted" : "");
+    }
+
+    private MigrationException failure(String problem) {
+        return new MigrationException(FAILED, problem + state());
+    }
+
+    private MigrationException failure(SourceException e) {
+        String message = e.getMessage() + state();
         if (e.isUnanswered()) {
             return new MigrationException(
-                    KvErrorCode.UNAVAILABLE,
-                    message + ": check --from, and the options that begin with --from-tls");
+                    hasCleared ? FAILED : KvErrorCode.UNAVAILABLE,
+                    message
+                            + (e.isWithoutLeader()
+                                    ? ": this member may be behind; name the others in --from, or restore their quorum"
+                                    : ": check --from, and the options that begin with --from-tls"));
         }
         return switch (e.code()) {
             case INVALID_ARGUMENT, UNAUTHENTICATED, PERMISSION_DENIED ->

@@ -25,6 +25,7 @@ import io.quorate.kv.etcd.v3.LeaseTimeToLiveRequest;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveResponse;
 import io.quorate.kv.etcd.v3.RangeRequest;
 import io.quorate.kv.etcd.v3.RangeResponse;
+import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvTls;
@@ -37,11 +38,12 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of the etcd cluster that is being copied. It retries an unanswered call at the next
- * member, and renews an expired token. Its methods block, and throw a {@link SourceException} on
- * failure.
+ * member, and renews an expired token. All replies must come from one cluster, and from members
+ * that have a leader. Its methods block, and throw a {@link SourceException} on failure.
  */
 final class SourceClient implements AutoCloseable {
 
@@ -55,12 +57,18 @@ final class SourceClient implements AutoCloseable {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
+    private static final Metadata.Key<String> HAS_LEADER =
+            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+
     private record Endpoint(HostPort address, ManagedChannel channel) {}
 
     private final MigrationSource source;
     private final List<Endpoint> endpoints = new ArrayList<>();
     private int current;
     private Optional<String> token = Optional.empty();
+
+    /** The header of the latest range; null until the source has answered. */
+    private @Nullable ResponseHeader latest;
 
     SourceClient(MigrationSource source) {
         if (source.password().isPresent() && source.user().isEmpty()) {
@@ -109,12 +117,32 @@ final class SourceClient implements AutoCloseable {
     }
 
     RangeResponse range(RangeRequest request) throws InterruptedException {
-        return callAll(
-                        "KV/Range",
-                        List.of(request),
-                        RangeResponse.getDefaultInstance(),
-                        RangeResponse.class)
-                .get(0);
+        RangeResponse response =
+                callAll(
+                                "KV/Range",
+                                List.of(request),
+                                RangeResponse.getDefaultInstance(),
+                                RangeResponse.class)
+                        .get(0);
+        requireSameCluster(response.getHeader());
+        if (latest != null && response.getHeader().getRevision() < latest.getRevision()) {
+            throw replaced("its revision has gone back");
+        }
+        latest = response.getHeader();
+        return response;
+    }
+
+    private void requireSameCluster(ResponseHeader header) {
+        if (latest != null && header.getClusterId() != latest.getClusterId()) {
+            throw replaced("it belongs to another cluster than the earlier replies");
+        }
+    }
+
+    SourceException replaced(String sign) {
+        return new SourceException(
+                endpoints.get(current).address().toString(),
+                Status.ABORTED.withDescription(
+                        "the source was replaced or restored during the copy: " + sign));
     }
 
     List<Long> leases() throws InterruptedException {
@@ -132,18 +160,22 @@ final class SourceClient implements AutoCloseable {
 
     /** Requests the remaining TTLs of these leases concurrently. */
     List<LeaseTimeToLiveResponse> timesToLive(List<Long> leases) throws InterruptedException {
-        return callAll(
-                "Lease/LeaseTimeToLive",
-                leases.stream()
-                        .map(id -> LeaseTimeToLiveRequest.newBuilder().setID(id).build())
-                        .toList(),
-                LeaseTimeToLiveResponse.getDefaultInstance(),
-                LeaseTimeToLiveResponse.class);
+        List<LeaseTimeToLiveResponse> replies =
+                callAll(
+                        "Lease/LeaseTimeToLive",
+                        leases.stream()
+                                .map(id -> LeaseTimeToLiveRequest.newBuilder().setID(id).build())
+                                .toList(),
+                        LeaseTimeToLiveResponse.getDefaultInstance(),
+                        LeaseTimeToLiveResponse.class);
+        replies.forEach(reply -> requireSameCluster(reply.getHeader()));
+        return replies;
     }
 
     private <A extends Message> List<A> callAll(
             String name, List<? extends Message> requests, A reply, Class<A> type)
             throws InterruptedException {
+        long began = System.nanoTime();
         for (int attempt = 1; ; attempt++) {
             try {
                 authenticate();
@@ -152,7 +184,10 @@ final class SourceClient implements AutoCloseable {
                 boolean mayRetry =
                         e.isUnanswered()
                                 || (e.code() == Status.Code.UNAUTHENTICATED && token.isPresent());
-                if (!mayRetry || attempt == ATTEMPTS_EACH * endpoints.size()) {
+                // A source that has answered before gets the time to restart, or to elect a leader.
+                boolean isPatient =
+                        latest != null && System.nanoTime() - began < source.timeout().toNanos();
+                if (!mayRetry || (attempt >= ATTEMPTS_EACH * endpoints.size() && !isPatient)) {
                     throw e;
                 }
                 token = Optional.empty();
@@ -184,6 +219,7 @@ final class SourceClient implements AutoCloseable {
             throws InterruptedException {
         Endpoint endpoint = endpoints.get(current);
         Metadata headers = new Metadata();
+        headers.put(HAS_LEADER, "true");
         token.ifPresent(text -> headers.put(TOKEN, text));
         Channel channel =
                 ClientInterceptors.intercept(

@@ -31,6 +31,15 @@ final class SourceException extends RuntimeException {
         return code;
     }
 
+    boolean isCompacted() {
+        return code == Status.Code.OUT_OF_RANGE
+                && String.valueOf(getMessage()).contains("compacted");
+    }
+
+    boolean isWithoutLeader() {
+        return String.valueOf(getMessage()).endsWith("no leader");
+    }
+
     boolean isUnanswered() {
         return code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
     }

@@ -3,8 +3,6 @@ package io.quorate.kv.etcd.store;
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.etcd.program.Entry;
-import io.quorate.kv.etcd.program.EtcdProgram;
-import io.quorate.kv.etcd.program.Reply;
 import io.quorate.kv.etcd.program.Request;
 import io.quorate.kv.etcd.program.Result;
 import io.quorate.kv.etcd.v3.KeyValue;
@@ -25,12 +23,12 @@ public final class StoreImport {
     private static final int CALL_BYTES = 512 << 10;
     private static final int CALL_LEASES = 4_096;
 
-    private final Function<ProgramCall, Bytes> program;
+    private final StoreContents store;
     private final long token;
 
     private StoreImport(Function<ProgramCall, Bytes> program) {
-        this.program = program;
-        this.token = call(new Request.BeginImport(), Result.Token.class).token();
+        this.store = new StoreContents(program);
+        this.token = store.call(new Request.BeginImport(), Result.Token.class).token();
     }
 
     /**
@@ -54,7 +52,7 @@ public final class StoreImport {
                                                     lease.getTTL(),
                                                     lease.getGrantedTTL()))
                             .toList();
-            call(new Request.Import(token, some, List.of()), Result.Done.class);
+            store.call(new Request.Import(token, some, List.of()), Result.Done.class);
         }
     }
 
@@ -79,7 +77,7 @@ public final class StoreImport {
 
     private void send(List<Entry> entries) {
         if (!entries.isEmpty()) {
-            call(new Request.Import(token, List.of(), entries), Result.Done.class);
+            store.call(new Request.Import(token, List.of(), entries), Result.Done.class);
             entries.clear();
         }
     }
@@ -90,23 +88,12 @@ public final class StoreImport {
      * @return the store's revision
      */
     public long finish(long revision) {
-        return call(new Request.EndImport(token, revision, true), Result.Done.class).revision();
+        return store.call(new Request.EndImport(token, revision, true), Result.Done.class)
+                .revision();
     }
 
     /** Discards what was added, and opens the empty store again. */
     public void abort() {
-        call(new Request.EndImport(token, 0, false), Result.Done.class);
-    }
-
-    private <R extends Result> R call(Request request, Class<R> type) {
-        ProgramCall call =
-                new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.WRITE, request.encode()));
-        List<Result> results;
-        do {
-            // The reply has no result while a long deletion is in progress, so the call is
-            // repeated.
-            results = Reply.decode(program.apply(call)).results();
-        } while (results.isEmpty());
-        return Errors.unlessRefused(results.get(0), type);
+        store.call(new Request.EndImport(token, 0, false), Result.Done.class);
     }
 }

@@ -45,6 +45,9 @@ public record StoreSettings(
 
     private static final int CALL_BYTES = 64 << 10;
 
+    /** The highest {@link #requestBytesMax}, with which a command still fits into the log. */
+    public static final int REQUEST_BYTES_HIGHEST = 14 << 20;
+
     public static final StoreSettings DEFAULT =
             new StoreSettings(Duration.ZERO, 0, Duration.ofSeconds(5));
 
@@ -79,7 +82,7 @@ public record StoreSettings(
                             REQUEST_BYTES,
                             DEFAULT.requestBytesMax,
                             1 << 10,
-                            14 << 20,
+                            REQUEST_BYTES_HIGHEST,
                             "The largest request, as etcd's --max-request-bytes. Unless it is set, consensus.command_bytes_max grows with it."),
                     Setting.number(
                             TXN_OPERATIONS,

@@ -8,7 +8,9 @@ import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.Text;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,15 +35,22 @@ final class Cluster {
     }
 
     /**
-     * The replies to a {@link Unit} (a command or a transaction), each as one line without its line
-     * break. A refused unit has a single error.
+     * The replies to a {@link Unit} (a command or a transaction), each without its last line break.
+     * A refused unit has a single error.
      */
     record Replies(List<String> lines) {
 
         static Replies of(UnitResult result) {
             return result.ran()
                     ? new Replies(
-                            result.replies().stream().map(reply -> Text.of(reply).strip()).toList())
+                            result.replies().stream()
+                                    .map(
+                                            reply ->
+                                                    Text.of(
+                                                            reply.slice(
+                                                                    0,
+                                                                    reply.size() - END.length())))
+                                    .toList())
                     : refused(result.replies().get(0).toUtf8());
         }
 
@@ -61,6 +70,8 @@ final class Cluster {
         }
     }
 
+    private static final String END = "\r\n";
+
     private final MigrationTarget target;
 
     Cluster(MigrationTarget target) {
@@ -74,6 +85,20 @@ final class Cluster {
             parts.add(argument instanceof Bytes bytes ? bytes : Bytes.utf8(argument.toString()));
         }
         return new Request(parts);
+    }
+
+    /** Runs a command that the cluster has no reason to refuse, and parses its reply. */
+    SourceReply read(int database, Request request) {
+        Replies replies = atomically(database, List.of(request));
+        try {
+            if (replies.error().isPresent()) {
+                throw new IOException(replies.error().get());
+            }
+            byte[] encoded = Text.bytes(replies.lines().get(0) + END).toByteArray();
+            return SourceReply.read(new ByteArrayInputStream(encoded));
+        } catch (IOException e) {
+            throw new Failure(e);
+        }
     }
 
     /** Runs commands as one transaction. */

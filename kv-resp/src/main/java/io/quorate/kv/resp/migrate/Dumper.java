@@ -36,7 +36,11 @@ final class Dumper {
 
     private static final long NO_DEADLINE = -1;
 
-    private final Source source;
+    /** The replies about one key. */
+    private record Dump(
+            Bytes name, SourceReply time, SourceReply type, SourceReply value, long epoch) {}
+
+    private final SourceLink link;
     private final Tally tally;
     private final int database;
     private final Set<Bytes> recent = new LinkedHashSet<>();
@@ -47,18 +51,20 @@ final class Dumper {
      */
     private final boolean reportsDeadlines;
 
-    Dumper(Source source, Tally tally, int database) throws IOException {
-        this.source = source;
+    Dumper(SourceLink link, Tally tally, int database) throws IOException {
+        this.link = link;
         this.tally = tally;
         this.database = database;
-        this.reportsDeadlines = !source.call("PEXPIRETIME", "").isError();
+        this.reportsDeadlines = !link.ask(source -> source.call("PEXPIRETIME", "")).isError();
     }
 
     void forEachKey(Consumer<DumpedKey> action) throws IOException {
         String cursor = "0";
         do {
+            String from = cursor;
             List<SourceReply> page =
-                    source.require("SCAN", cursor, "COUNT", KEYS_OF_SCAN).elements();
+                    link.ask(source -> source.require("SCAN", from, "COUNT", KEYS_OF_SCAN))
+                            .elements();
             if (page.size() != 2) {
                 throw SourceReply.notResp();
             }
@@ -68,8 +74,12 @@ final class Dumper {
                             .map(SourceReply::bytes)
                             .filter(this::isNew)
                             .toList();
-            for (List<Bytes> group : groups(names)) {
-                dump(group, action);
+            for (List<Bytes> group : link.ask(source -> groups(source, names))) {
+                // All replies are read first, so that none waits at the source while a key is
+                // stored.
+                for (Dump dump : link.ask(source -> dump(source, group))) {
+                    keyOf(dump).ifPresent(action);
+                }
             }
         } while (!cursor.equals("0"));
     }
@@ -81,7 +91,7 @@ final class Dumper {
         return recent.add(name);
     }
 
-    private List<List<Bytes>> groups(List<Bytes> names) throws IOException {
+    private static List<List<Bytes>> groups(Source source, List<Bytes> names) throws IOException {
         for (Bytes name : names) {
             source.send("MEMORY", "USAGE", name);
         }
@@ -99,22 +109,24 @@ final class Dumper {
         return groups;
     }
 
-    private void dump(List<Bytes> names, Consumer<DumpedKey> action) throws IOException {
+    private List<Dump> dump(Source source, List<Bytes> names) throws IOException {
         for (Bytes name : names) {
             source.send(reportsDeadlines ? "PEXPIRETIME" : "PTTL", name);
             source.send("TYPE", name);
             source.send("DUMP", name);
         }
         long epoch = reportsDeadlines ? 0 : System.currentTimeMillis();
+        List<Dump> dumps = new ArrayList<>();
         for (Bytes name : names) {
-            readKey(name, epoch).ifPresent(action);
+            dumps.add(new Dump(name, source.read(), source.read(), source.read(), epoch));
         }
+        return dumps;
     }
 
-    private Optional<DumpedKey> readKey(Bytes name, long epoch) throws IOException {
-        SourceReply time = source.read();
-        SourceReply type = source.read();
-        SourceReply dump = source.read();
+    private Optional<DumpedKey> keyOf(Dump replies) {
+        Bytes name = replies.name();
+        SourceReply time = replies.time();
+        SourceReply dump = replies.value();
         long millis = time.integer(NO_DEADLINE);
         if (time.isError() || dump.isError()) {
             tally.skipped(
@@ -126,9 +138,13 @@ final class Dumper {
             tally.vanished();
         } else if (dump.content().remaining() <= Footer.BYTES
                 || ValueReader.typeOf(dump.content().get(0)).isEmpty()) {
-            tally.skipped(database, name, Tally.Reason.UNSUPPORTED_TYPE, unsupported(type.text()));
+            tally.skipped(
+                    database,
+                    name,
+                    Tally.Reason.UNSUPPORTED_TYPE,
+                    unsupported(replies.type().text()));
         } else {
-            long deadline = millis == NO_DEADLINE ? 0 : Math.max(1, epoch + millis);
+            long deadline = millis == NO_DEADLINE ? 0 : Math.max(1, replies.epoch() + millis);
             ByteBuffer value = dump.content().slice(0, dump.content().remaining() - Footer.BYTES);
             return Optional.of(new DumpedKey(database, name, deadline, value));
         }

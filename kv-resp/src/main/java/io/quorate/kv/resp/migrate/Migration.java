@@ -2,17 +2,17 @@ package io.quorate.kv.resp.migrate;
 
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.migration.MigrationException;
+import io.quorate.kv.migration.MigrationProvider;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationTarget;
+import io.quorate.kv.migration.UnfinishedCopy;
 import io.quorate.kv.resp.program.data.Databases;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * One run of {@code quorate migrate redis}: checks the source and the target, and copies each
@@ -21,32 +21,38 @@ import java.util.regex.Pattern;
 final class Migration {
 
     private static final String FAILED = "FAILED";
-    private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,9}):keys=(\\d{1,18})");
 
     private final SourceAddress address;
     private final MigrationTarget target;
     private final Cluster cluster;
     private final Tally tally;
-    private final boolean replaces;
+    private final Set<String> flags;
     private boolean hasBegun;
 
-    Migration(SourceAddress address, MigrationTarget target, boolean replaces) {
+    Migration(SourceAddress address, MigrationTarget target, Set<String> flags) {
         this.address = address;
         this.target = target;
         this.cluster = new Cluster(target);
         this.tally = new Tally(target);
-        this.replaces = replaces;
+        this.flags = flags;
     }
 
     MigrationResult run() {
-        try (Source source = Source.open(address)) {
-            Map<Integer, Long> databases = selected(databases(source));
+        try (SourceLink link =
+                new SourceLink(address, flags.contains(RespMigrationProvider.ALLOW_STALE))) {
+            Map<Integer, Long> databases = selected(link.first().databases());
             requireCollections();
-            warnOfOtherData(source);
+            requireMeant(link, databases);
+            warnOfSource(link);
+            List<Integer> used = usedDatabases(link.first());
             databases.values().forEach(tally::expect);
-            hasBegun = true;
+            begin();
             for (Map.Entry<Integer, Long> database : databases.entrySet()) {
-                copy(source, database.getKey(), database.getValue());
+                copy(link, database.getKey(), database.getValue());
+            }
+            compare(link, used);
+            if (link.check().wasWrittenSince(link.first())) {
+                tally.sourceWasWritten();
             }
             return tally.result();
         } catch (IOException e) {
@@ -59,15 +65,14 @@ final class Migration {
         }
     }
 
-    /** The number of keys in each non-empty database. */
-    private static Map<Integer, Long> databases(Source source) throws IOException {
-        Map<Integer, Long> databases = new TreeMap<>();
-        Matcher line = DATABASE.matcher(source.require("INFO", "keyspace").text());
-        while (line.find()) {
-            databases.put(Integer.valueOf(line.group(1)), Long.valueOf(line.group(2)));
-        }
-        databases.values().removeIf(keys -> keys == 0);
-        return databases;
+    private void begin() {
+        String source =
+                address
+                        + (address.database().isPresent()
+                                ? "/" + address.database().getAsInt()
+                                : "");
+        target.begin(UnfinishedCopy.of("redis/" + source, "the copy of Redis at " + source));
+        hasBegun = true;
     }
 
     private Map<Integer, Long> selected(Map<Integer, Long> databases) {
@@ -96,34 +101,93 @@ final class Migration {
         }
     }
 
-    private void warnOfOtherData(Source source) throws IOException {
-        if (source.call("INFO", "cluster").text().contains("cluster_enabled:1")) {
-            // A replica of a Redis Cluster serves reads only after READONLY.
-            source.call("READONLY");
-            target.warn(
-                    "the source is one node of a Redis Cluster: repeat this command for each shard");
+    /** Throws if --from is probably a mistake. */
+    private void requireMeant(SourceLink link, Map<Integer, Long> databases) throws IOException {
+        if (link.first().isQuorate() && isTheCluster(link)) {
+            throw new SourceLink.Unfit("it is the cluster itself: check --from");
         }
-        if (!source.call("FUNCTION", "LIST").elements().isEmpty()) {
-            target.warn("the source has libraries of functions, which are not copied");
+        if (databases.isEmpty() && !flags.contains(MigrationProvider.ALLOW_EMPTY)) {
+            throw new SourceLink.Unfit(
+                    "it has no keys to copy: check --from, or add "
+                            + MigrationProvider.ALLOW_EMPTY);
         }
     }
 
-    private void copy(Source source, int database, long keys) throws IOException {
+    /**
+     * Names and addresses may mislead, but only the cluster has a key that it has just been given.
+     */
+    private boolean isTheCluster(SourceLink link) throws IOException {
+        TemporaryKey probe = new TemporaryKey(cluster, 0);
+        probe.write(List.of(Cluster.request("SET", probe.name(), "")));
+        try {
+            return link.ask(source -> source.require("EXISTS", probe.name())).integer(0) == 1;
+        } finally {
+            probe.delete();
+        }
+    }
+
+    private void warnOfSource(SourceLink link) throws IOException {
+        SourceState state = link.first();
+        state.master()
+                .map(
+                        master ->
+                                state.whyStale()
+                                        .orElse(
+                                                "it is a replica, so it may lack the last writes of its master "
+                                                        + master))
+                .ifPresent(problem -> target.warn("the source may be behind: " + problem));
+        if (state.isShard()) {
+            target.warn(
+                    "the source is one node of a Redis Cluster: repeat this command for each shard");
+        }
+        if (!link.ask(source -> source.call("FUNCTION", "LIST")).elements().isEmpty()) {
+            target.warn("the source has libraries of functions, which are not copied");
+        }
+        if (address.hasCredentials()) {
+            target.onProtectedSource();
+        }
+    }
+
+    /** The databases that the source stands for, and in which the cluster has keys already. */
+    private List<Integer> usedDatabases(SourceState source) {
+        return IntStream.range(0, source.isShard() ? 1 : Databases.COUNT)
+                .filter(database -> address.database().orElse(database) == database)
+                .filter(
+                        database ->
+                                cluster.read(database, Cluster.request("DBSIZE")).integer(0) > 0)
+                .boxed()
+                .toList();
+    }
+
+    private void copy(SourceLink link, int database, long keys) throws IOException {
         if (database >= Databases.COUNT) {
             tally.skippedDatabase(database, keys);
             return;
         }
-        // Skips SELECT for database 0, which is copied first, since some servers do not have that
-        // command.
-        if (database > 0) {
-            source.require("SELECT", database);
-        }
-        Restorer restorer = new Restorer(cluster, tally, database, replaces);
-        new Dumper(source, tally, database).forEachKey(restorer::add);
+        link.select(database);
+        Restorer restorer =
+                new Restorer(
+                        cluster, tally, database, flags.contains(RespMigrationProvider.REPLACE));
+        new Dumper(link, tally, database).forEachKey(restorer::add);
         restorer.flush();
     }
 
+    private void compare(SourceLink link, List<Integer> databases) throws IOException {
+        ExtraKeys extra =
+                new ExtraKeys(
+                        cluster, link, tally, flags.contains(RespMigrationProvider.DELETE_EXTRA));
+        for (int database : databases) {
+            // Even an empty shard is asked, since it answers only for its own slots.
+            extra.compare(
+                    database, database == 0 || link.check().databases().containsKey(database));
+        }
+    }
+
     private MigrationException sourceFailure(IOException e) {
+        if (e instanceof SourceLink.Unfit) {
+            return new MigrationException(
+                    FAILED, "cannot copy " + address + ": " + e.getMessage() + state());
+        }
         String message = "cannot read " + address + ": " + e.getMessage();
         if (!(e instanceof Source.Refusal refusal)) {
             return hasBegun

@@ -11,6 +11,8 @@ import java.util.Map;
 public final class RespMigrationProvider implements MigrationProvider {
 
     static final String REPLACE = "--replace";
+    static final String DELETE_EXTRA = "--delete-extra";
+    static final String ALLOW_STALE = "--allow-stale";
 
     public RespMigrationProvider() {}
 
@@ -34,7 +36,14 @@ public final class RespMigrationProvider implements MigrationProvider {
     @Override
     public Map<String, String> flags() {
         return Map.of(
-                REPLACE, "Overwrites keys that exist in the cluster, instead of leaving them.");
+                REPLACE,
+                "Overwrites keys that exist in the cluster, instead of leaving them.",
+                DELETE_EXTRA,
+                "Deletes the keys that the cluster has and the source lacks, instead of naming them. For a shard of a Redis Cluster, only those of its slots; otherwise also those that other sources have brought.",
+                ALLOW_STALE,
+                "Accepts a replica that is cut off from its master.",
+                ALLOW_EMPTY,
+                "Accepts a source without keys.");
     }
 
     @Override
@@ -48,6 +57,6 @@ public final class RespMigrationProvider implements MigrationProvider {
     @Override
     public MigrationResult migrate(MigrationSource source, MigrationTarget target) {
         SourceAddress address = SourceAddress.of(source);
-        return new Migration(address, target, source.flags().contains(REPLACE)).run();
+        return new Migration(address, target, source.flags()).run();
     }
 }

@@ -69,6 +69,10 @@ record SourceAddress(
                 .map(text -> URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8));
     }
 
+    boolean hasCredentials() {
+        return !credentials.isEmpty() || tls.flatMap(KvTls::certificate).isPresent();
+    }
+
     /** Describes the address, without the password. */
     @Override
     public String toString() {

@@ -9,12 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Counts the outcome of each key, shows the progress, and reports the keys that are skipped. */
 final class Tally {
 
     /** The most skipped keys that the result lists. The warnings name all of them. */
     private static final int LISTED_MAX = 1_000;
+
+    /** The most warnings about extra keys, since all keys of an earlier source may be such. */
+    private static final int WARNED_MAX = 100;
 
     private static final int NAME_BYTES_MAX = 200;
 
@@ -29,10 +33,14 @@ final class Tally {
 
     private final MigrationTarget target;
     private final List<Map<String, Object>> listed = new ArrayList<>();
+    private final List<Map<String, Object>> listedExtra = new ArrayList<>();
     private long expected;
     private long copied;
     private long vanished;
     private long skipped;
+    private long extra;
+    private long deleted;
+    private boolean wasSourceWritten;
 
     Tally(MigrationTarget target) {
         this.target = target;
@@ -87,6 +95,33 @@ final class Tally {
         }
     }
 
+    /** Counts a key that the cluster has or had, and the source lacks. */
+    void extra(int database, Bytes key, boolean isDeleted) {
+        String name = printable(key);
+        if (!isDeleted && extra < WARNED_MAX) {
+            target.warn(
+                    "key \""
+                            + name
+                            + "\" of database "
+                            + database
+                            + " is in the cluster, but the source lacks it");
+        }
+        if (listedExtra.size() < LISTED_MAX) {
+            listedExtra.add(new TreeMap<>(Map.of("database", database, "key", name)));
+        }
+        extra++;
+        deleted += isDeleted ? 1 : 0;
+    }
+
+    void sourceWasWritten() {
+        wasSourceWritten = true;
+        target.warn(
+                "the source is still being written, so the copy may lack writes: stop its writers, and repeat the command with "
+                        + RespMigrationProvider.REPLACE
+                        + " and "
+                        + RespMigrationProvider.DELETE_EXTRA);
+    }
+
     private void showProgress() {
         long done = copied + vanished + skipped;
         target.showProgress(done, Math.max(done, expected));
@@ -114,9 +149,15 @@ final class Tally {
         return "copied "
                 + keys(copied)
                 + (skipped == 0 ? "" : ", and left out " + skipped)
-                + (vanished == 0
+                + (vanished == 0 ? "" : "; " + keys(vanished) + " expired or got deleted meanwhile")
+                + (deleted == 0 ? "" : "; deleted " + keys(deleted) + " that the source lacks")
+                + (extra == deleted
                         ? ""
-                        : "; " + keys(vanished) + " expired or got deleted meanwhile");
+                        : "; the cluster keeps "
+                                + keys(extra - deleted)
+                                + " that the source lacks, which "
+                                + RespMigrationProvider.DELETE_EXTRA
+                                + " would delete");
     }
 
     MigrationResult result() {
@@ -125,6 +166,10 @@ final class Tally {
         fields.put("vanishedKeys", vanished);
         fields.put("skippedKeys", skipped);
         fields.put("skipped", listed);
+        fields.put("extraKeys", extra);
+        fields.put("deletedKeys", deleted);
+        fields.put("extra", listedExtra);
+        fields.put("sourceWritten", wasSourceWritten);
         return new MigrationResult(
                 summary() + "\nwrites to the source since the copy began may be missing",
                 fields,

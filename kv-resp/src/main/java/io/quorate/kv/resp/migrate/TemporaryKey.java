@@ -25,6 +25,8 @@ final class TemporaryKey {
 
     private static final Duration LIFETIME = Duration.ofMinutes(10);
 
+    private static final String PREFIX = "quorate-migrate:";
+
     private final Cluster cluster;
     private final int database;
     private final Bytes name = newName();
@@ -36,7 +38,11 @@ final class TemporaryKey {
     }
 
     static Bytes newName() {
-        return Bytes.utf8("quorate-migrate:" + UUID.randomUUID());
+        return Bytes.utf8(PREFIX + UUID.randomUUID());
+    }
+
+    static boolean isName(Bytes key) {
+        return key.startsWith(Bytes.utf8(PREFIX));
     }
 
     Bytes name() {

@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** A server on a socket that answers from the program of a node, unless a test gives the reply. */
 final class FakeSource implements AutoCloseable {
@@ -26,6 +27,12 @@ final class FakeSource implements AutoCloseable {
 
     /** Encoded replies, by the text of their request or by its command. */
     final Map<String, String> replies = new ConcurrentHashMap<>();
+
+    /** The lines of INFO before those of the databases. */
+    volatile String info = "run_id:first\r\n";
+
+    /** Sees each request, and says whether to close the connection instead of answering. */
+    volatile Predicate<String> hangsUp = request -> false;
 
     private final ServerSocket server;
     private final Thread thread = new Thread(this::serve, "fake-source");
@@ -52,6 +59,12 @@ final class FakeSource implements AutoCloseable {
     }
 
     private void serve() {
+        while (!server.isClosed()) {
+            serveOne();
+        }
+    }
+
+    private void serveOne() {
         try (Socket socket = server.accept()) {
             socket.setTcpNoDelay(true);
             InputStream in = new BufferedInputStream(socket.getInputStream());
@@ -67,12 +80,15 @@ final class FakeSource implements AutoCloseable {
     private String answer(InputStream in) throws IOException {
         List<String> parts =
                 SourceReply.read(in).elements().stream().map(SourceReply::text).toList();
+        if (hangsUp.test(String.join(" ", parts))) {
+            return HANG_UP;
+        }
         String given = replies.getOrDefault(String.join(" ", parts), replies.get(parts.get(0)));
         if (given != null) {
             return given;
         }
         return switch (parts.get(0)) {
-            case "INFO" -> bulk(keyspace());
+            case "INFO" -> bulk(info + keyspace());
             case "SELECT" -> {
                 data.database = Integer.parseInt(parts.get(1));
                 yield "+OK\r\n";

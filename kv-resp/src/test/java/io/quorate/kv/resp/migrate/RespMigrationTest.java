@@ -214,9 +214,7 @@ class RespMigrationTest implements MigrationTarget {
     void namesWhatItCannotTakeAndCopiesTheRest() {
         Stream.of("good", "json", "new", "secret", "gone", "\"\n")
                 .forEach(key -> source.ask("set", key, "v"));
-        server.replies.put(
-                "INFO keyspace",
-                FakeSource.bulk("db0:keys=6,expires=0\r\ndb16:keys=3,expires=0\r\n"));
+        server.info = "db16:keys=3,expires=0\r\n";
         server.replies.put("TYPE json", "+ReJSON-RL\r\n");
         server.replies.put("DUMP json", FakeSource.bulk("\7" + "x".repeat(20)));
         server.replies.put("TYPE new", "+hash\r\n");
@@ -279,7 +277,7 @@ class RespMigrationTest implements MigrationTarget {
         List<String> calls = new ArrayList<>();
         beforeCall = calls::add;
         assertThat(migrate().text()).startsWith("copied 50 keys\n");
-        assertThat(calls).as("a check of the cluster, and the batch").hasSize(2);
+        assertThat(calls).filteredOn(units -> units.contains("RESTORE")).hasSize(1);
     }
 
     @Test
@@ -289,7 +287,7 @@ class RespMigrationTest implements MigrationTarget {
         source.ask("set", "second", "v");
         server.replies.put("AUTH", "-WRONGPASS\r\n");
         server.replies.put("AUTH ann p@ss+", "+OK\r\n");
-        server.replies.put("INFO cluster", FakeSource.bulk("cluster_enabled:1"));
+        server.info = "cluster_enabled:1\r\n";
 
         migrate(at("redis://ann:p%40ss+@" + server.start() + "/2"));
 
