@@ -67,6 +67,26 @@ class RedisMigrationTest {
     }
 
     @Test
+    void copiesValuesBeyondACommandAndWarnsOfOneThatNoRequestCanHold() throws IOException {
+        Node source = start("source");
+        Node target = start("target", "kv.call_bytes_max=12MiB");
+        try (Jedis from = connect(source);
+                Jedis to = connect(target)) {
+            from.setbit("bitmap", 110_000_000, true);
+            from.hset("hash", "field", "x".repeat(3_000_000));
+
+            Quorate.Result result = migrate(source, target);
+
+            assertThat(result.exit()).isZero();
+            assertThat(result.err())
+                    .contains("\"bitmap\"", "kv.call_bytes_max")
+                    .doesNotContain("hash");
+            assertThat(to.bitpos("bitmap", true)).isEqualTo(110_000_000);
+            assertThat(to.hstrlen("hash", "field")).isEqualTo(3_000_000);
+        }
+    }
+
+    @Test
     void refusesToCopyTheClusterIntoItself() throws IOException {
         Node node = start("only");
         try (Jedis client = connect(node)) {
@@ -82,12 +102,8 @@ class RedisMigrationTest {
 
     @Test
     void namesTheKeysThatItLeavesOutAndReplacesIfAsked() throws IOException {
-        Node source =
-                start(
-                        "source",
-                        "kv.value_bytes_max=4000000",
-                        "consensus.command_bytes_max=5000000");
-        Node target = start("target");
+        Node source = start("source");
+        Node target = start("target", "kv.value_bytes_max=2MiB");
         try (Jedis from = connect(source);
                 Jedis to = connect(target)) {
             from.set("huge", "x".repeat(3_000_000));
@@ -100,8 +116,7 @@ class RedisMigrationTest {
 
             Quorate.Result result = migrate(source, target, "--json");
             assertThat(result.exit()).isOne();
-            assertThat(result.err())
-                    .contains("\"huge\"", "consensus.command_bytes_max", "--replace");
+            assertThat(result.err()).contains("\"huge\"", "kv.value_bytes_max", "--replace");
             assertThat(result.out())
                     .contains(
                             "\"keys\":1,",

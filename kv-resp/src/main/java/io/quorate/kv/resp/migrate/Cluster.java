@@ -3,6 +3,8 @@ package io.quorate.kv.resp.migrate;
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.migration.MigrationTarget;
+import io.quorate.kv.program.CallLimits;
+import io.quorate.kv.resp.program.LargeUnit;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
@@ -51,7 +53,10 @@ final class Cluster {
                                                                     0,
                                                                     reply.size() - END.length())))
                                     .toList())
-                    : refused(result.replies().get(0).toUtf8());
+                    : refused(
+                            result.replies().isEmpty()
+                                    ? "the reply is too large"
+                                    : result.replies().get(0).toUtf8());
         }
 
         static Replies refused(String reason) {
@@ -71,6 +76,14 @@ final class Cluster {
     }
 
     private static final String END = "\r\n";
+
+    /** The size of the pieces in which a large value or request is sent. */
+    static final int PIECE_BYTES = 256 << 10;
+
+    private static final int PIECE_BYTES_MIN = 256;
+
+    /** No cluster takes a larger command. */
+    private static final int COMMAND_BYTES_MAX = 16 << 20;
 
     private final MigrationTarget target;
 
@@ -132,18 +145,12 @@ final class Cluster {
                     units.subList(
                             replies.size(), Math.min(units.size(), replies.size() + unitsOfCall));
             try {
-                UnitResult.decode(target.call(call(next)).get()).stream()
+                call(next).stream()
                         .filter(result -> result.kind() != UnitResult.Kind.SEND_ALONE)
                         .forEach(result -> replies.add(Replies.of(result)));
-            } catch (InterruptedException e) {
-                throw new Failure(e);
-            } catch (ExecutionException e) {
-                Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-                if (!target.isInvalid(cause)) {
-                    throw new Failure(cause);
-                }
+            } catch (Invalid e) {
                 if (next.size() == 1) {
-                    replies.add(Replies.refused(String.valueOf(cause.getMessage())));
+                    replies.add(upload(next.get(0), PIECE_BYTES));
                 } else {
                     unitsOfCall = next.size() / 2;
                 }
@@ -152,9 +159,69 @@ final class Cluster {
         return replies;
     }
 
-    private static ProgramCall call(List<Unit> units) {
+    /** Runs a unit that is too large for a call as a {@link LargeUnit}. */
+    private Replies upload(Unit unit, int pieceBytes) {
+        Bytes encoded = Bytes.wrap(unit.encode());
+        Replies last = new Replies(List.of());
+        for (LargeUnit piece :
+                LargeUnit.split(encoded, encoded.size(), TemporaryKey.newName(), pieceBytes)) {
+            try {
+                last = Replies.of(call(List.of(piece.toUnit())).get(0));
+            } catch (Invalid e) {
+                return pieceBytes > PIECE_BYTES_MIN
+                        ? upload(unit, pieceBytes / 4)
+                        : Replies.refused(String.valueOf(e.getMessage()));
+            }
+            if (last.error().isPresent()) {
+                break;
+            }
+        }
+        return last;
+    }
+
+    /**
+     * Whether the cluster has too little memory for a request of this size. It asks with the first
+     * byte of an upload, which expires.
+     */
+    boolean lacksMemoryFor(int bytes) {
+        LargeUnit first = new LargeUnit(TemporaryKey.newName(), bytes, bytes, 0, Bytes.utf8("?"));
+        return run(List.of(first.toUnit()))
+                .get(0)
+                .error()
+                .filter(error -> error.contains(CallLimits.BYTES_SETTING))
+                .isPresent();
+    }
+
+    private List<UnitResult> call(List<Unit> units) throws Invalid {
         ByteArrayOutputStream encoded = new ByteArrayOutputStream();
-        units.forEach(unit -> encoded.writeBytes(unit.encode()));
-        return new ProgramCall(RespProgram.NAME, List.of(Bytes.wrap(encoded.toByteArray())));
+        for (Unit unit : units) {
+            byte[] bytes = unit.encode();
+            if (bytes.length > COMMAND_BYTES_MAX) {
+                throw new Invalid("the request is too large");
+            }
+            encoded.writeBytes(bytes);
+        }
+        try {
+            List<Bytes> arguments = List.of(Bytes.wrap(encoded.toByteArray()));
+            return UnitResult.decode(
+                    target.call(new ProgramCall(RespProgram.NAME, arguments)).get());
+        } catch (InterruptedException e) {
+            throw new Failure(e);
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            if (target.isInvalid(cause)) {
+                throw new Invalid(String.valueOf(cause.getMessage()));
+            }
+            throw new Failure(cause);
+        }
+    }
+
+    /** The cluster has refused a call for its content, such as its size. */
+    private static final class Invalid extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Invalid(String reason) {
+            super(reason);
+        }
     }
 }

@@ -19,26 +19,26 @@ final class Pieces implements ValueVisitor {
 
     static final int PARTS_MAX = 2_048;
 
-    private static final int BYTES_MAX = 256 << 10;
-
-    /**
-     * The longest string that is read from a dump, which bounds the memory. No cluster would accept
-     * an element this large anyway.
-     */
-    private static final long STRING_BYTES_MAX = 64 << 20;
+    /** The longest string that is read from a dump. An element is on the heap several times. */
+    private static final long STRING_BYTES_MAX = Runtime.getRuntime().maxMemory() / 5;
 
     private final TemporaryKey key;
     private final Type type;
     private final List<Request> commands = new ArrayList<>();
     private long bytes;
+    private int stringBytes;
 
     private Pieces(TemporaryKey key, Type type) {
         this.key = key;
         this.type = type;
     }
 
-    /** Throws a {@link RespError} if the value is malformed, or the cluster refuses a piece. */
-    static void send(ByteBuffer value, TemporaryKey key) {
+    /**
+     * Throws a {@link RespError} if the value is malformed, or the cluster refuses a piece.
+     *
+     * @return the size of a string; 0 for a collection
+     */
+    static int send(ByteBuffer value, TemporaryKey key) {
         Pieces pieces = new Pieces(key, ValueReader.typeOf(value.get(0)).orElseThrow());
         if (pieces.type == Type.STREAM) {
             StreamPieces.send(value, key.name(), pieces::add);
@@ -46,6 +46,7 @@ final class Pieces implements ValueVisitor {
             read(value, pieces);
         }
         pieces.flush();
+        return pieces.stringBytes;
     }
 
     static void read(ByteBuffer value, ValueVisitor visitor) {
@@ -53,7 +54,9 @@ final class Pieces implements ValueVisitor {
                 value,
                 size -> {
                     if (size > STRING_BYTES_MAX) {
-                        throw new RespError("it has a string of " + size + " bytes");
+                        throw new RespError(
+                                "it has a string of %d bytes, for which this command needs more heap: set QUORATE_JAVA_OPTS=-Xmx%dm"
+                                        .formatted(size, 6 * (size >> 20) + 64));
                     }
                 },
                 visitor);
@@ -61,13 +64,21 @@ final class Pieces implements ValueVisitor {
 
     @Override
     public void element(Bytes element) {
-        String command =
-                switch (type) {
-                    case LIST -> "RPUSH";
-                    case SET -> "SADD";
-                    default -> "SET";
-                };
-        add(Cluster.request(command, key.name(), element));
+        switch (type) {
+            case LIST -> add(Cluster.request("RPUSH", key.name(), element));
+            case SET -> add(Cluster.request("SADD", key.name(), element));
+            default -> sendString(element);
+        }
+    }
+
+    private void sendString(Bytes value) {
+        stringBytes = value.size();
+        int at = 0;
+        do {
+            Bytes piece = value.slice(at, Math.min(value.size(), at + Cluster.PIECE_BYTES));
+            key.write(List.of(Cluster.request(at == 0 ? "SET" : "APPEND", key.name(), piece)));
+            at += piece.size();
+        } while (at < value.size());
     }
 
     @Override
@@ -81,7 +92,7 @@ final class Pieces implements ValueVisitor {
     }
 
     private void add(Request command) {
-        if (commands.size() == PARTS_MAX || bytes + command.bytes() > BYTES_MAX) {
+        if (commands.size() == PARTS_MAX || bytes + command.bytes() > Cluster.PIECE_BYTES) {
             flush();
         }
         commands.add(command);

@@ -16,6 +16,9 @@ final class Restorer {
 
     private static final int BATCH_BYTES = 256 << 10;
 
+    /** What a SET with options has beside its key and its value. */
+    private static final int FRAMING_BYTES = 1 << 10;
+
     private final Cluster cluster;
     private final Tally tally;
     private final int database;
@@ -69,6 +72,14 @@ final class Restorer {
                 : Cluster.request("RESTORE", key.name(), key.deadline(), payload, "ABSTTL");
     }
 
+    private void onCopied(DumpedKey key, int stringBytes) {
+        tally.copied();
+        if (stringBytes > BATCH_BYTES
+                && cluster.lacksMemoryFor(stringBytes + key.name().size() + FRAMING_BYTES)) {
+            tally.oversized(key, stringBytes);
+        }
+    }
+
     private void copyInPieces(DumpedKey key) {
         List<Request> exists = List.of(Cluster.request("EXISTS", key.name()));
         if (!replaces && cluster.atomically(database, exists).lines().contains(":1")) {
@@ -77,9 +88,9 @@ final class Restorer {
         }
         TemporaryKey temporary = new TemporaryKey(cluster, database);
         try {
-            Pieces.send(key.value(), temporary);
+            int stringBytes = Pieces.send(key.value(), temporary);
             switch (temporary.rename(key, replaces)) {
-                case RENAMED -> tally.copied();
+                case RENAMED -> onCopied(key, stringBytes);
                 case EXPIRED -> tally.vanished();
                 case TARGET_EXISTS -> tally.exists(key);
             }

@@ -3,6 +3,7 @@ package io.quorate.kv.resp.migrate;
 import io.quorate.api.Bytes;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationTarget;
+import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.resp.program.data.Databases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,6 +39,7 @@ final class Tally {
     private long copied;
     private long vanished;
     private long skipped;
+    private long oversized;
     private long extra;
     private long deleted;
     private boolean wasSourceWritten;
@@ -113,6 +115,17 @@ final class Tally {
         deleted += isDeleted ? 1 : 0;
     }
 
+    void oversized(DumpedKey key, int bytes) {
+        oversized++;
+        target.warn(
+                "key \"%s\" of database %d is copied, but its %d bytes can be written and read only in parts; for SET and GET, give every node more memory or a higher %s"
+                        .formatted(
+                                printable(key.name()),
+                                key.database(),
+                                bytes,
+                                CallLimits.BYTES_SETTING));
+    }
+
     void sourceWasWritten() {
         wasSourceWritten = true;
         target.warn(
@@ -166,6 +179,7 @@ final class Tally {
         fields.put("vanishedKeys", vanished);
         fields.put("skippedKeys", skipped);
         fields.put("skipped", listed);
+        fields.put("oversizedKeys", oversized);
         fields.put("extraKeys", extra);
         fields.put("deletedKeys", deleted);
         fields.put("extra", listedExtra);

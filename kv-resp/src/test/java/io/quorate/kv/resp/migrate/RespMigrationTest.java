@@ -250,8 +250,9 @@ class RespMigrationTest implements MigrationTarget {
     void splitsABatchThatExceedsTheLimitOfRequests() {
         IntStream.range(0, 20).forEach(i -> source.ask("set", i, "x".repeat(i == 5 ? 9_000 : 900)));
         callBytesMax = 4_000;
-        assertThat(codes(migrate())).containsExactly("5 REFUSED_BY_CLUSTER");
-        assertThat(cluster.ask("dbsize")).isEqualTo(":19");
+        assertThat(migrate().isComplete()).isTrue();
+        assertSame("get", 5);
+        assertThat(cluster.ask("dbsize")).isEqualTo(":20");
     }
 
     @Test
