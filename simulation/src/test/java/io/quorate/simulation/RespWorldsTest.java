@@ -119,8 +119,22 @@ class RespWorldsTest {
                     in(CALLS + "ProgramCalls", "each attempt of a batch has a new sequence number")
                             .was("if (request == null) {")
                             .is("if (true) {"),
-                    in(RESP + "blocking/Waiters", "an element is lost with a client that has left")
-                            .was("returns.undo(waiter, result.replies().get(0));")
+                    in(RESP + "blocking/Tickets", "an element is lost with a client that has left")
+                            .was("returns.undo(ticket.waiter, reply);")
+                            .is(""),
+                    in(
+                                    RESP + "program/blocking/Handover",
+                                    "a parcel is lost with a client or node that has left")
+                            .was(
+                                    "ticket.request().takeBack(databases.get(ticket.database()), parcel);")
+                            .is(""),
+                    in(
+                                    RESP + "subscriber/SubscriberCounts",
+                                    "subscribers do not count again after their node was dropped")
+                            .was("tally(name).stored = 0;")
+                            .is(""),
+                    in(RESP + "tracking/TrackingTable", "a change leaves a cached key valid")
+                            .was("invalidateReaders(key, moment, changed.writer());")
                             .is(""),
                     in(
                                     RESP + "subscriber/Subscriptions",
@@ -159,6 +173,9 @@ class RespWorldsTest {
                 .allMatch(metric -> stats.get(metric) > 0);
         assertThat(reports.stream().flatMap(report -> report.seen().stream()))
                 .contains(
+                        "a handover",
+                        "a parcel that was taken back",
+                        "an invalidation",
                         "a merged entry",
                         "a message",
                         "a pop with an element",

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,7 +98,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
         this.queuedRequests = shared.pipelines().open(evict);
         this.input = new RequestReader(client, memory, queuedRequests);
         this.pipeline = new Pipeline(loop.batchers(), this);
-        client.attach(this, new Subscriber(loop.subscriptions(), this));
+        client.attach(this, new Subscriber(loop.subscriptions(), this), loop.tracked());
     }
 
     /** Sends the error for too many connections, and closes the connection. */
@@ -203,7 +204,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
             return false;
         }
         if (pieces != null) {
-            pieces.stream()
+            Stream.concat(pieces.stream(), Stream.of(reply))
                     .filter(piece -> !piece.isEmpty())
                     .forEach(piece -> backlog.add(new Frame(piece, largeReplies)));
             return true;

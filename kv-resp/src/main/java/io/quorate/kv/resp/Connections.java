@@ -8,11 +8,15 @@ import io.quorate.kv.resp.batch.Batchers;
 import io.quorate.kv.resp.batch.LargeGate;
 import io.quorate.kv.resp.blocking.Waiters;
 import io.quorate.kv.resp.command.Server;
+import io.quorate.kv.resp.enrolment.Enrolment;
 import io.quorate.kv.resp.event.EventConsumer;
 import io.quorate.kv.resp.event.EventFeed;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.subscriber.Channels;
+import io.quorate.kv.resp.subscriber.SubscriberCounts;
 import io.quorate.kv.resp.subscriber.Subscriptions;
+import io.quorate.kv.resp.tracking.Tracking;
+import io.quorate.kv.resp.tracking.TrackingTable;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class Connections {
 
     /** What the connections of one event loop share. */
-    record Loop(Batchers batchers, Subscriptions subscriptions) {}
+    record Loop(Batchers batchers, Subscriptions subscriptions, TrackingTable tracked) {}
 
     private final KvNode node;
     private final ClientBudget budget;
@@ -42,9 +46,19 @@ final class Connections {
                         node.callLimits(),
                         () -> loopOfWaiters.ticker().nanoTime());
         this.gate = new LargeGate(memory::hasRoomForLargeReply);
-        Waiters waiters = new Waiters(node, loopOfWaiters);
+
+        Batchers batchers = Batchers.settling(node, loopOfWaiters);
+        Enrolment enrolment = new Enrolment(node, loopOfWaiters, batchers);
+        Waiters waiters = new Waiters(node, loopOfWaiters, batchers, enrolment);
+        SubscriberCounts counts = new SubscriberCounts(enrolment);
         this.server =
-                new Server(node, budget.limits().connectionsMax(), new Channels(budget), waiters);
+                new Server(
+                        node,
+                        budget.limits().connectionsMax(),
+                        new Channels(budget, counts),
+                        waiters,
+                        new Tracking(budget.buffers().bytesMax() / 2));
+        enrolment.start(List.of(counts, waiters));
         listen(loopOfWaiters, waiters);
     }
 
@@ -68,7 +82,9 @@ final class Connections {
     private Loop addLoop(EventExecutor executor) {
         Subscriptions subscriptions = server.channels().addLoop(executor);
         listen(executor, subscriptions);
-        return new Loop(new Batchers(node, executor, gate), subscriptions);
+        TrackingTable tracked = server.tracking().addLoop(executor);
+        listen(executor, tracked);
+        return new Loop(new Batchers(node, executor, gate), subscriptions, tracked);
     }
 
     private void listen(EventExecutor executor, EventConsumer consumer) {

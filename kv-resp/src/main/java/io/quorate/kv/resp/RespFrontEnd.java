@@ -20,6 +20,7 @@ import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.resp.command.Client;
+import io.quorate.kv.resp.command.Mode;
 import io.quorate.kv.resp.command.Server;
 import io.quorate.kv.resp.program.RespProgram;
 import java.net.InetSocketAddress;
@@ -60,6 +61,7 @@ final class RespFrontEnd implements KvFrontEnd {
                                 : NioIoHandler.newFactory());
         this.connections = new Connections(node, context.budget(), threads.next());
         this.server = connections.server();
+        server.mode(Mode.of(node.settings(new RespFrontEndProvider())));
         this.listener = listen();
         this.address =
                 new HostPort(

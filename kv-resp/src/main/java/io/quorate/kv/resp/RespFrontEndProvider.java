@@ -1,8 +1,11 @@
 package io.quorate.kv.resp;
 
+import io.quorate.api.Setting;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvFrontEndProvider;
+import io.quorate.kv.resp.command.Mode;
+import java.util.List;
 
 /**
  * Provides the front end for the client protocol {@code resp}. Its commands run in the state
@@ -30,6 +33,11 @@ public final class RespFrontEndProvider implements KvFrontEndProvider {
     @Override
     public int defaultPort() {
         return 6_379;
+    }
+
+    @Override
+    public List<Setting> settings() {
+        return List.of(Mode.SETTING);
     }
 
     @Override

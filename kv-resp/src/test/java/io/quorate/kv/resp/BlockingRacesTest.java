@@ -53,6 +53,7 @@ class BlockingRacesTest {
     @MethodSource("seeds")
     void noJobIsLostRepeatedOrLeftBesideAWaiter(int seed) {
         Random random = new Random(seed);
+        node.version = seed % 3 == 0 ? 3 : node.version;
         node.otherwise = run -> delay(run, random);
         for (int i = 0; i < 100 + 5 * seed; i++) {
             step(random);

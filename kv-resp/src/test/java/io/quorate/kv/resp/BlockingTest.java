@@ -8,6 +8,7 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.resp.TestFrontEnd.Peer;
+import io.quorate.kv.resp.program.RespProgram;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,10 +25,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BlockingTest {
 
     private final TestFrontEnd frontEnd = new TestFrontEnd();
-    private final FakeNode node = frontEnd.node;
+    final FakeNode node = frontEnd.node;
     private final Peer worker = frontEnd.connect();
     private final Peer second = frontEnd.connect();
     private final Peer producer = frontEnd.connect();
+
+    /** Lets the front end find out whether it can enrol, so that this takes no call of a test. */
+    @BeforeEach
+    void enrol() {
+        node.version = version();
+        producer.ask("rpush first x", "blpop first 0");
+    }
+
+    int version() {
+        return new RespProgram().version();
+    }
 
     private static void block(Peer peer, String request) {
         assertThat(peer.ask(request)).as(request).isEmpty();
@@ -53,6 +66,14 @@ class BlockingTest {
         IntStream.range(0, passing).forEach(i -> node.faults.add(Supplier::get));
         node.faults.add(run -> run.get().thenCombine(released, (reply, go) -> reply));
         return () -> released.complete(true);
+    }
+
+    private void becomeIdleWorker() {
+        for (int i = 0; i < 3; i++) {
+            block(worker, "blpop k 0.01");
+            frontEnd.passMillis(20);
+            assertThat(worker.replies()).isEqualTo("*-1");
+        }
     }
 
     private static void endOutput(Peer peer) {
@@ -122,8 +143,9 @@ class BlockingTest {
     }
 
     @Test
-    void timesOutWithoutAnEntryInTheLog() {
+    void anIdleWorkerTimesOutWithoutAnEntryInTheLog() {
         producer.ask("xgroup create s g $ mkstream");
+        becomeIdleWorker();
         long position = node.store.appliedPosition();
         for (String request :
                 List.of(
@@ -202,6 +224,7 @@ class BlockingTest {
         node.lags = true;
         producer.ask("rpush k x");
         block(second, "blpop k 0");
+        node.catchUp();
         assertThat(worker.replies()).isEqualTo("*2 $1 k $1 x");
     }
 
@@ -216,10 +239,14 @@ class BlockingTest {
 
     @Test
     void anEventThatOvertakesAVainRetryIsNotLost() {
-        block(worker, "blpop k 0");
-        Runnable release = delayReply(1);
-        producer.ask("rpush k x", "del k");
-        producer.ask("rpush k y");
+        becomeIdleWorker();
+        block(worker, "blpop k 5");
+        Runnable release = delayReply(0);
+        ProgramClient elsewhere = new ProgramClient(node);
+        elsewhere.ask("rpush", "k", "x");
+        elsewhere.ask("del", "k");
+        worker.replies();
+        elsewhere.ask("rpush", "k", "y");
         release.run();
         assertThat(worker.replies()).isEqualTo("*2 $1 k $1 y");
     }
@@ -370,6 +397,7 @@ class BlockingTest {
         assertThat(second.replies() + worker.replies()).isEmpty();
         release.run();
         assertThat(worker.replies()).isEqualTo("*2 $1 k $1 x");
+        assertThat(second.replies()).isEmpty();
         assertThat(List.of(worker, second)).noneMatch(peer -> peer.channel.isOpen());
     }
 

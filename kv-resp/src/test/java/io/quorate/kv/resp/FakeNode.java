@@ -21,6 +21,7 @@ import io.quorate.kv.SessionCall;
 import io.quorate.kv.program.AttachmentListener;
 import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.CallLimits;
+import io.quorate.kv.program.KeyListener;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
@@ -74,16 +75,7 @@ public final class FakeNode implements KvNode, KvService {
         CompletionStage<Message> inject(Supplier<CompletionStage<Message>> run);
     }
 
-    public final VersionedStore store =
-            new VersionedStore(
-                    STORES.open(
-                            new KvStoreContext(
-                                    Path.of("unused"),
-                                    KvLimits.DEFAULT,
-                                    false,
-                                    Settings.defaults(STORES))),
-                    KeptWindow.DEFAULT,
-                    Programs.of(new Measured(new RespProgram())));
+    public final VersionedStore store;
 
     /** The events that the program has emitted, the oldest first. */
     public final List<Event> events = new ArrayList<>();
@@ -178,15 +170,35 @@ public final class FakeNode implements KvNode, KvService {
         }
     }
 
-    private final class Recorder implements AttachmentListener {
+    private final class Recorder implements AttachmentListener, KeyListener {
         @Override
         public void onAttachment(long position, List<Bytes> pieces) {
-            unsent.add(
+            pass(
                     listener -> {
                         if (listener instanceof AttachmentListener interested) {
                             interested.onAttachment(position, pieces);
                         }
                     });
+        }
+
+        @Override
+        public boolean wantsKeys() {
+            return listeners.stream()
+                    .anyMatch(each -> each instanceof KeyListener keys && keys.wantsKeys());
+        }
+
+        @Override
+        public void onKeys(long position, String table, List<Bytes> keys) {
+            pass(
+                    listener -> {
+                        if (listener instanceof KeyListener wanting && wanting.wantsKeys()) {
+                            wanting.onKeys(position, table, keys);
+                        }
+                    });
+        }
+
+        private void pass(Consumer<ProgramListener> call) {
+            unsent.add(call);
             if (!lags) {
                 catchUp();
             }
@@ -195,17 +207,31 @@ public final class FakeNode implements KvNode, KvService {
         @Override
         public void onEvents(long position, List<Bytes> emitted) {
             emitted.forEach(event -> events.add(Event.decode(event)));
-            unsent.add(listener -> listener.onEvents(position, emitted));
-            if (!lags) {
-                catchUp();
-            }
+            pass(listener -> listener.onEvents(position, emitted));
         }
 
         @Override
         public void onGap(long position) {}
     }
 
+    /** Creates a further node of a cluster, which shares its state and has another leader. */
+    FakeNode(FakeNode leader, int number) {
+        store = leader.store;
+        store.programs().listen(RespProgram.NAME, new Recorder());
+        status.setNode(number);
+    }
+
     public FakeNode() {
+        store =
+                new VersionedStore(
+                        STORES.open(
+                                new KvStoreContext(
+                                        Path.of("unused"),
+                                        KvLimits.DEFAULT,
+                                        false,
+                                        Settings.defaults(STORES))),
+                        KeptWindow.DEFAULT,
+                        Programs.of(new Measured(new RespProgram())));
         setCallLimits(callLimits);
         store.programs().listen(RespProgram.NAME, new Recorder());
         store.programs().setNextVersions(name -> Optional.of(new ProgramId(name, version)));
@@ -396,6 +422,11 @@ public final class FakeNode implements KvNode, KvService {
         return role.includes(needed)
                 ? Optional.empty()
                 : Optional.of(failure(KvErrorCode.PERMISSION_DENIED, what));
+    }
+
+    @Override
+    public CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
+        return CompletableFuture.completedStage(store.programs().query(call, limits(), 0));
     }
 
     @Override

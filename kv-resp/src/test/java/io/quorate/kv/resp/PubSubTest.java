@@ -89,7 +89,7 @@ class PubSubTest {
         subscriber.ask("subscribe a");
         assertThat(publisher.ask("multi", "publish a 1", "exec")).endsWith("*1 :1");
         assertThat(publisher.ask("eval \"return redis.call('publish','a','2')\" 0"))
-                .isEqualTo(":0");
+                .isEqualTo(":1");
         assertThat(publisher.ask("watch k", "set k v", "multi", "publish a 3", "exec"))
                 .endsWith("*-1");
         publisher.ask("setrange big 1048575 x");
@@ -129,8 +129,8 @@ class PubSubTest {
         subscriber.ask("subscribe a");
         node.lags = true;
         publisher.ask("publish a lost");
-        second.ask("subscribe a");
         node.skipEvents();
+        second.ask("subscribe a");
         publisher.ask("publish a next");
         assertThat(subscriber.replies()).isEmpty();
         assertThat(subscriber.channel.isOpen()).isFalse();
@@ -210,9 +210,16 @@ class PubSubTest {
         String many =
                 IntStream.range(0, 5_000).mapToObj(i -> " #" + i).collect(Collectors.joining());
         IntStream.range(0, 4)
-                .forEach(i -> subscriber.ask("subscribe" + many.replace("#", i + "-")));
+                .forEach(
+                        i -> {
+                            subscriber.ask("subscribe" + many.replace("#", i + "-"));
+                            frontEnd.passMillis(50);
+                        });
+        subscriber.replies();
         assertThat(subscriber.ask("subscribe more")).startsWith("-OOM");
-        assertThat(subscriber.ask("unsubscribe")).endsWith(":0");
+        subscriber.send("unsubscribe");
+        frontEnd.passMillis(50);
+        assertThat(subscriber.replies()).endsWith(":0");
         assertThat(frontEnd.buffers.heldBytes()).isZero();
     }
 

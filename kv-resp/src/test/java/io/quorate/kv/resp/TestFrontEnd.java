@@ -14,13 +14,14 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.v1.MemberStatus;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** Connections of one event loop, without sockets and in virtual time. */
 public final class TestFrontEnd {
 
-    public final FakeNode node = new FakeNode();
+    public final FakeNode node;
     private final EmbeddedChannel loop = new EmbeddedChannel();
     final BufferLimit buffers = new BufferLimit(6 << 20, loop.eventLoop().ticker()::nanoTime);
     private final ClientBudget budget =
@@ -36,9 +37,31 @@ public final class TestFrontEnd {
 
     /** A front end of a node with this memory for one call. */
     public TestFrontEnd(int callBytesMax) {
+        this(new FakeNode(), callBytesMax);
+    }
+
+    private TestFrontEnd(FakeNode node, int callBytesMax) {
+        this.node = node;
         node.limitMemory(callBytesMax);
-        connections = new Connections(node, budget, loop.eventLoop());
         loop.freezeTime();
+        this.connections = new Connections(node, budget, loop.eventLoop());
+    }
+
+    /** Starts the front end of another member, which stands still unless a test lets it run. */
+    TestFrontEnd addNode(int number) {
+        node.status.addMembers(
+                MemberStatus.newBuilder()
+                        .setNode(number)
+                        .setClientAddress("host:" + number)
+                        .setSinceContactMillis(0));
+        return new TestFrontEnd(new FakeNode(node, number), CallLimits.DEFAULT.bytesMax());
+    }
+
+    /** Lets this leader hear of no other member, until their enrolments are dropped and swept. */
+    void loseOtherNodes() {
+        node.status.getMembersBuilderList().forEach(MemberStatus.Builder::clearSinceContactMillis);
+        passSeconds(3);
+        node.tick(0);
     }
 
     public Peer connect() {

@@ -102,4 +102,17 @@ class TopologyTest {
         assertThat(client.ask(MASTER, "cluster slots"))
                 .startsWith("*-1 -CLUSTERDOWN this node is a learner");
     }
+
+    @Test
+    void infoAndHelloAgreeOnTheModeAndTheReplicas() {
+        TestFrontEnd alone = new TestFrontEnd();
+        assertThat(alone.connect().ask("info", "hello"))
+                .contains("redis_mode:standalone", "cluster_enabled:0", "mode $10 standalone");
+
+        alone.addNode(2);
+        alone.addNode(3);
+        assertThat(alone.connect().ask("info", "hello"))
+                .contains("redis_mode:cluster", "cluster_enabled:1", "mode $7 cluster")
+                .contains("connected_slaves:2 slave0:ip=host,port=2,", "slave1:ip=host,port=3,");
+    }
 }

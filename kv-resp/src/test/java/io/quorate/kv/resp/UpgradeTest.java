@@ -60,7 +60,7 @@ class UpgradeTest {
         client.ask("set k v");
         long position = node.store.appliedPosition();
         node.version = 3;
-        assertThat(client.ask("hgetall h", "subscribe a")).isEqualTo("*0 *3 $9 subscribe $1 a :1");
+        assertThat(client.ask("hgetall h")).isEqualTo("*0");
         assertThat(node.store.appliedPosition()).isEqualTo(position);
     }
 }

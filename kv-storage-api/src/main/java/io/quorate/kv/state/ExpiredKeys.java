@@ -35,6 +35,7 @@ final class ExpiredKeys {
         Draft draft = transactions.draft(changes, Draft.Mode.COMMAND);
         tables.expire(groupMillis, draft);
         announce(version, draft, groupMillis, changes);
+        events.addKeys(version, draft);
         transactions.write(version, draft, changes);
         return new KvOutcome.Done(version);
     }

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.program.AttachmentListener;
+import io.quorate.kv.program.KeyListener;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.program.TableListener;
 import java.util.ArrayList;
@@ -74,6 +75,28 @@ final class ProgramEvents {
             }
         }
         return rows;
+    }
+
+    /** Queues the changed keys of one command for the {@link KeyListener}s. */
+    void addKeys(long version, Draft draft) {
+        for (Subscription each : subscriptions) {
+            if (each.listener() instanceof KeyListener listener && listener.wantsKeys()) {
+                draft.families()
+                        .forEach(
+                                (family, written) -> {
+                                    if (StoredTable.isProgramTable(family, each.program())) {
+                                        List<Bytes> keys =
+                                                StoredTable.keysOfRows(written.values().keySet());
+                                        pending.add(
+                                                () ->
+                                                        listener.onKeys(
+                                                                version,
+                                                                StoredTable.nameOf(family),
+                                                                keys));
+                                    }
+                                });
+            }
+        }
     }
 
     /** Queues the events that one run of a program has emitted. */

@@ -102,6 +102,7 @@ final class ProgramRunner {
         events.addRows(name, draft);
         events.addAttachments(context, changes);
         events.add(name, context.version(), draft.events(), changes);
+        events.addKeys(context.version(), draft);
         wakeTimes.set(name, Math.min(wakeTimes.of(name), draft.wakeMillis()), changes);
         transactions.write(context.version(), draft, changes);
     }

@@ -5,6 +5,8 @@ import io.quorate.kv.ColumnFamilies;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.Keyspace.Item;
 import io.quorate.kv.program.Scan;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -55,6 +57,19 @@ record StoredTable(Draft draft, String family) {
     /** The inverse of {@link #rowKey}. */
     static Bytes keyOf(Bytes rowKey) {
         return rowKey.slice(ROWS.size(), rowKey.size());
+    }
+
+    /** The keys of those stored keys that are rows. */
+    static List<Bytes> keysOfRows(Collection<Bytes> storedKeys) {
+        return storedKeys.stream()
+                .filter(key -> key.startsWith(ROWS))
+                .map(StoredTable::keyOf)
+                .toList();
+    }
+
+    /** Whether a column family is a table of this program, and not a plain one. */
+    static boolean isProgramTable(String family, String program) {
+        return family.startsWith(OF_PROGRAM + program + ".") && !family.endsWith("_");
     }
 
     /** Visits the stored rows of a table with their keys. */

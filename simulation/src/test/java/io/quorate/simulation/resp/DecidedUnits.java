@@ -30,6 +30,7 @@ final class DecidedUnits {
 
     private final Model model;
     private final Pops pops;
+    private final EnrolledClients enrolled;
     private final Map<List<Unit.Step>, SentUnit> unsettled = new HashMap<>();
 
     /** The value of the {@link #REGISTER} at first, and after each unit. */
@@ -37,7 +38,8 @@ final class DecidedUnits {
 
     private long checkedCommands;
 
-    DecidedUnits(Model model, Pops pops) {
+    DecidedUnits(Model model, Pops pops, EnrolledClients enrolled) {
+        this.enrolled = enrolled;
         this.model = model;
         this.pops = pops;
         recordRegister();
@@ -87,13 +89,24 @@ final class DecidedUnits {
                     || unit.steps().get(0).request().word(0).equals("watch")) {
                 continue;
             }
-            if (isOfFrontEnd && !pops.explain(unit, result)) {
-                checkSender(unit, result);
+            if (unit.steps().get(0).request().word(0).equals("client")) {
+                enrolled.run(
+                        SentUnit.words(unit.steps().get(0)),
+                        Replies.parse(result.replies().get(0)));
+            } else {
+                check(unit, result, isOfFrontEnd);
             }
-            for (int step = 0; result.ran() && step < unit.steps().size(); step++) {
-                check(unit.steps().get(step), result.replies().get(step));
-            }
+            enrolled.serve();
             recordRegister();
+        }
+    }
+
+    private void check(Unit unit, UnitResult result, boolean isOfFrontEnd) {
+        if (isOfFrontEnd && !pops.explain(unit, result)) {
+            checkSender(unit, result);
+        }
+        for (int step = 0; result.ran() && step < unit.steps().size(); step++) {
+            check(unit.steps().get(step), result.replies().get(step));
         }
     }
 

@@ -42,8 +42,7 @@ final class KeyCommands {
             }
             case "publish" -> {
                 model.events.published(command.at(1), command.at(2));
-                // The front end counts the receivers.
-                return command.actual();
+                return model.subscribers.applyAsLong(command.at(1));
             }
             default -> {
                 return onKey(model, command, model.keys().get(command.key()));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** What Redis would hold, answer and publish, in the JDK's collections. */
 final class Model {
@@ -31,6 +32,10 @@ final class Model {
     }
 
     final ExpectedEvents events = new ExpectedEvents();
+
+    /** The number of subscribers of a channel. */
+    final ToLongFunction<String> subscribers;
+
     private final List<Map<String, Held>> databases = new ArrayList<>();
 
     /** How often each key has changed, by its database and name. */
@@ -42,7 +47,8 @@ final class Model {
     private int selected;
     private long nowMillis;
 
-    Model() {
+    Model(ToLongFunction<String> subscribers) {
+        this.subscribers = subscribers;
         while (databases.size() < DATABASES) {
             databases.add(new TreeMap<>());
         }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * client gets. If the client has left, the element is put back, once, unless the node has died.
  */
 final class Pops {
-    private static final List<String> KEYS = List.of("queue0", "queue1", "ranks");
+    static final List<String> KEYS = List.of("queue0", "queue1", "ranks");
 
     /** The commands, but for their timeouts. */
     private static final List<String> FORMS =
@@ -100,7 +100,7 @@ final class Pops {
         }
         String last = words.get(words.size() - 1);
         if (byTimeout.containsKey(last)) {
-            attempted(byTimeout.get(last), Replies.parse(result.replies().get(0)));
+            attempted(words, Replies.parse(result.replies().get(0)));
         } else if (words.size() == 3 || words.contains("nx")) {
             returned(last);
         } else {
@@ -109,7 +109,9 @@ final class Pops {
         return true;
     }
 
-    private void attempted(Pop pop, Object reply) {
+    /** Follows an attempt in the log, which hands its reply to the front end. */
+    void attempted(List<String> words, Object reply) {
+        Pop pop = byTimeout.get(words.get(words.size() - 1));
         if (reply == null) {
             return;
         }

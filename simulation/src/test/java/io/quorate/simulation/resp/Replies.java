@@ -32,7 +32,7 @@ final class Replies {
         this.text = text;
     }
 
-    /** Parses a reply in RESP2. */
+    /** Parses a reply in RESP2, or a nil, push or map of RESP3. */
     static Object parse(Bytes reply) {
         return new Replies(Text.of(reply)).next();
     }
@@ -57,6 +57,9 @@ final class Replies {
             case ':' -> Long.valueOf(line);
             case '$' -> line.equals("-1") ? null : string(Integer.parseInt(line));
             case '*' -> line.equals("-1") ? null : array(Integer.parseInt(line));
+            case '_' -> null;
+            case '>' -> array(Integer.parseInt(line));
+            case '%' -> array(2 * Integer.parseInt(line));
             default -> throw new IllegalArgumentException("no reply begins with " + type);
         };
     }

@@ -23,7 +23,8 @@ final class RespNode implements SimServer.Instance {
                     PipeliningClient::new,
                     BlockingClient::new,
                     BlockingClient::new,
-                    SubscribingClient::new);
+                    SubscribingClient::new,
+                    CachingClient::new);
 
     final SimHost host;
     final SimRandom random;
@@ -76,6 +77,18 @@ final class RespNode implements SimServer.Instance {
             }
             clients[i].act();
         }
+    }
+
+    /** The number of open connections that have asked for a channel, or for a pattern. */
+    long subscribers(boolean ofPattern) {
+        return Arrays.stream(clients)
+                .filter(
+                        client ->
+                                client instanceof SubscribingClient each
+                                        && each.isOpen()
+                                        && !host.isDead()
+                                        && each.isSubscribed(ofPattern))
+                .count();
     }
 
     Optional<String> pendingGoal() {

@@ -51,9 +51,10 @@ final class RespWorld implements SimServer {
     private static final int WAKE_UPS_MAX = 100;
 
     final ClientPorts ports = new ClientPorts();
-    final Model model = new Model();
+    final Model model = new Model(channel -> this.enrolled.subscribers("c", channel));
+    final EnrolledClients enrolled = new EnrolledClients(this, model);
     final Pops pops = new Pops(this);
-    final DecidedUnits units = new DecidedUnits(model, pops);
+    final DecidedUnits units = new DecidedUnits(model, pops, enrolled);
     final Requests requests;
 
     /** The channel and the payload of each message in the log. */
@@ -185,6 +186,8 @@ final class RespWorld implements SimServer {
                 && call.requests().isPresent()) {
             units.check(call.requests().get(), replied.reply(), call.session().isPresent());
             isOpen = true;
+        } else if (call.program().equals(PROGRAM) && call.requests().isEmpty()) {
+            enrolled.sweep();
         }
     }
 
@@ -206,7 +209,22 @@ final class RespWorld implements SimServer {
         return nodes.values().stream()
                 .flatMap(node -> node.pendingGoal().stream())
                 .findFirst()
-                .or(pops::pendingGoal);
+                .or(pops::pendingGoal)
+                .or(enrolled::pendingGoal)
+                .or(() -> miscount(false, enrolled.subscribers("c", "channel")))
+                .or(
+                        () ->
+                                miscount(
+                                        true,
+                                        enrolled.subscribers(
+                                                "p", SubscribingClient.KEY_EVENTS + "*")));
+    }
+
+    private Optional<String> miscount(boolean ofPattern, long counted) {
+        long real = nodes.values().stream().mapToLong(node -> node.subscribers(ofPattern)).sum();
+        return counted == real
+                ? Optional.empty()
+                : Optional.of("the cluster counts " + real + " subscribers instead of " + counted);
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.quorate.simulation.resp;
 
-import io.quorate.kv.resp.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
+import io.quorate.kv.resp.program.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.wire.Request;
@@ -117,7 +117,7 @@ final class SentUnit {
         return true;
     }
 
-    /** The front end answers PUBLISH with the number of its own subscribers. */
+    /** A front end that cannot store its numbers of subscribers corrects the reply to PUBLISH. */
     private boolean isAnswerOfStep(int index, Object reply) {
         return steps.get(index).request().word(0).equals("publish")
                 ? reply instanceof Long

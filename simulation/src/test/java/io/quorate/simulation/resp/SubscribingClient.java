@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  * from a place between its request and the confirmation on, unless the node closes the connection.
  */
 final class SubscribingClient extends RespClient {
-    private static final String KEY_EVENTS = "__keyevent@";
+    static final String KEY_EVENTS = "__keyevent@";
 
     private final boolean hasPattern = random.chance(0.5);
     private int publishedAtRequest = -1;
@@ -73,6 +73,10 @@ final class SubscribingClient extends RespClient {
             at++;
         }
         return at;
+    }
+
+    boolean isSubscribed(boolean toPattern) {
+        return !places.isEmpty() && hasPattern == toPattern;
     }
 
     private boolean isSubscribed(String channel) {

@@ -4,6 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineLimits;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
 import io.quorate.api.Settings;
 import io.quorate.api.Transport;
 import io.quorate.kv.KvLimits;
@@ -22,6 +24,7 @@ import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
@@ -235,6 +238,18 @@ public final class SimulatedServer implements KvNode {
     @Override
     public StatusReply status() {
         StatusReply.Builder status = StatusReply.newBuilder().setNode(host.id().value());
+        EngineStatus engine = group.engine().status();
+        engine.leader().ifPresent(leader -> status.setLeader(leader.value()));
+        status.setDownAfterMillis(TIMEOUT.toMillis());
+        for (Member member : engine.membership().members()) {
+            MemberStatus.Builder listed =
+                    status.addMembersBuilder()
+                            .setNode(member.id().value())
+                            .setClientAddress(ClientPorts.addressOf(member.id().value()));
+            engine.peers().stream()
+                    .filter(peer -> peer.id().equals(member.id()) && peer.sinceContactMillis() >= 0)
+                    .forEach(peer -> listed.setSinceContactMillis(peer.sinceContactMillis()));
+        }
         group.addTo(status);
         return status.build();
     }

@@ -12,6 +12,7 @@ import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,10 @@ public final class Job {
     private boolean deferred;
     private boolean brief;
     private @Nullable Runnable onTurn;
+    private @Nullable Supplier<@Nullable Bytes> poll;
+    private @Nullable Job predecessor;
+    private @Nullable Supplier<Bytes> trailer;
+    private @Nullable Consumer<Bytes> onClosingReply;
     private int heldBytes;
     private int batchSizeMax = Integer.MAX_VALUE;
     private int parts;
@@ -82,6 +87,59 @@ public final class Job {
         job.deferred = true;
         job.onTurn = onTurn;
         return job.asBarrier();
+    }
+
+    /**
+     * Creates a {@link #brief} deferred job that is no barrier: later requests are decoded, but do
+     * not run before it is answered.
+     *
+     * @param poll is asked whenever this is the oldest job of a pipeline that advances. It returns
+     *     the reply, which is then sent at once, or null to wait on
+     */
+    public static Job polling(Supplier<@Nullable Bytes> poll) {
+        Job job = new Job(Access.READ, NO_UNIT, result -> Bytes.EMPTY);
+        job.deferred = true;
+        job.poll = poll;
+        return job.brief();
+    }
+
+    /** Makes another job join the pipeline just before this one. */
+    public Job after(Job earlier) {
+        predecessor = earlier;
+        return this;
+    }
+
+    /** Sets what is computed when the reply is sent, and follows it even if it is silenced. */
+    public Job followedBy(Supplier<Bytes> pushes) {
+        trailer = pushes;
+        return this;
+    }
+
+    /**
+     * Says that the unit's first and last step are not the client's. Their replies are left out of
+     * the result, and the last one is passed on.
+     */
+    public Job enclosed(Consumer<Bytes> onLast) {
+        onClosingReply = onLast;
+        return this;
+    }
+
+    private <R> List<R> ofClient(List<R> replies, Function<R, Bytes> join) {
+        if (onClosingReply == null) {
+            return replies;
+        }
+        int last = replies.size() - 1;
+        onClosingReply.accept(join.apply(replies.get(last)));
+        return replies.subList(1, last);
+    }
+
+    @Nullable Job predecessor() {
+        return predecessor;
+    }
+
+    Bytes withTrailer(Bytes sent) {
+        Bytes pushes = trailer == null ? Bytes.EMPTY : trailer.get();
+        return pushes.isEmpty() ? sent : sent.concat(pushes);
     }
 
     /** Marks a {@link #deferred} job that is answered soon, whatever other clients do. */
@@ -174,7 +232,8 @@ public final class Job {
     }
 
     /** Takes the replies of a {@link LargeUnit} that has run. */
-    void attach(List<List<Bytes>> replies) {
+    void attach(List<List<Bytes>> all) {
+        List<List<Bytes>> replies = ofClient(all, Pieces::join);
         if (onAttached != null) {
             pieces = onAttached.apply(replies);
             reply = Bytes.EMPTY;
@@ -192,7 +251,11 @@ public final class Job {
         if (silent || reply == null) {
             return null;
         }
-        return reply.size() > ProgramContext.REPLY_BYTES_MAX ? List.of(reply) : pieces;
+        if (reply.size() > ProgramContext.REPLY_BYTES_MAX) {
+            pieces = List.of(reply);
+            reply = Bytes.EMPTY;
+        }
+        return pieces;
     }
 
     boolean isBarrier() {
@@ -224,6 +287,9 @@ public final class Job {
     }
 
     @Nullable Bytes reply() {
+        if (reply == null && poll != null) {
+            reply = poll.get();
+        }
         return silent && reply != null ? Bytes.EMPTY : reply;
     }
 
@@ -234,7 +300,12 @@ public final class Job {
 
     void complete(UnitResult result) {
         switch (result.kind()) {
-            case RAN -> reply = onResult.apply(result);
+            case RAN ->
+                    reply =
+                            onResult.apply(
+                                    new UnitResult(
+                                            result.kind(),
+                                            ofClient(result.replies(), Function.identity())));
             case WATCH_FAILED ->
                     reply =
                             needsVersion && result.replies().isEmpty()

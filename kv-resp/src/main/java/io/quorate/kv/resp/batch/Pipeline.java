@@ -71,6 +71,10 @@ public final class Pipeline {
     }
 
     public void add(Job job) {
+        Job earlier = job.predecessor();
+        if (earlier != null) {
+            add(earlier);
+        }
         if (job.unit().length > batchers.unitBytesMax()) {
             job.makeLarge();
         }
@@ -90,11 +94,13 @@ public final class Pipeline {
     /** Removes the oldest job and returns its reply; returns null if that reply is not ready. */
     public @Nullable Bytes nextReply() {
         Bytes reply = jobs.isEmpty() ? null : jobs.getFirst().reply();
-        if (reply != null) {
-            patience.endWait();
-            bytes -= jobs.removeFirst().bytes();
+        if (reply == null) {
+            return null;
         }
-        return reply;
+        patience.endWait();
+        Job answered = jobs.removeFirst();
+        bytes -= answered.bytes();
+        return answered.withTrailer(reply);
     }
 
     /** Drops all jobs. Those in a batch may still take effect. */

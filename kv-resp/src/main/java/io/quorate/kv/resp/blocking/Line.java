@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.blocking;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.blocking.BlockingRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.quorate.kv.resp.batch.DetachedJobs;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.wire.Replies;
 import io.quorate.kv.resp.program.wire.Text;
 import java.util.List;
 import org.slf4j.Logger;

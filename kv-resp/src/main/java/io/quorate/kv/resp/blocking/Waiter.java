@@ -3,6 +3,7 @@ package io.quorate.kv.resp.blocking;
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.batch.DetachedJobs;
 import io.quorate.kv.resp.program.Unit;
+import io.quorate.kv.resp.program.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.wire.Request;
 import java.util.ArrayList;
@@ -43,9 +44,15 @@ public final class Waiter {
     final boolean resp3;
     final Caller caller;
     final List<Line> lines = new ArrayList<>();
-    BlockingRequest request;
+    volatile BlockingRequest request;
     State state = State.TRYING;
     boolean hasWaited;
+
+    /** Whether it waits without a ticket until a write names its key, so that it writes nothing. */
+    boolean isDozing;
+
+    /** Null while it waits in {@link Retries}. */
+    Tickets.@Nullable Ticket ticket;
 
     /**
      * Whether a read-only probe ({@link BlockingRequest#probe}) has found elements, and the request
@@ -73,6 +80,10 @@ public final class Waiter {
         this.database = database;
         this.resp3 = resp3;
         this.caller = caller;
+    }
+
+    boolean consumes() {
+        return request.competition().isPresent();
     }
 
     void enter(State next) {

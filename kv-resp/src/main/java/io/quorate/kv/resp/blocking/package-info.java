@@ -1,6 +1,7 @@
 /**
- * The clients of one node that wait in blocking commands. The program never blocks: it answers nil,
- * and emits an event when a key may have new elements. The command is then tried again.
+ * The clients of one node that wait in blocking commands. A client that takes elements gets a
+ * ticket in the replicated state, so that a push serves it at once. Without a ticket, its command
+ * is tried again whenever an event says that a key may have something.
  *
  * <p>One event loop owns all of this state, and sends all attempts in the order of their start.
  */

@@ -2,9 +2,9 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.batch.Job;
-import io.quorate.kv.resp.blocking.BlockingRequest;
 import io.quorate.kv.resp.blocking.Waiter;
 import io.quorate.kv.resp.blocking.Waiters;
+import io.quorate.kv.resp.program.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,7 +36,7 @@ final class BlockedCall implements Waiter.Caller {
     }
 
     private void begin() {
-        waiters.begin(waiter, client.findsData());
+        waiters.begin(waiter, client.habit());
         client.block(this);
     }
 
@@ -70,7 +70,7 @@ final class BlockedCall implements Waiter.Caller {
                         undo.run();
                     } else {
                         job.answer(reply);
-                        client.unblock(!hasWaited);
+                        client.unblock(client.habit().after(reply, hasWaited));
                         client.link().advance();
                     }
                 });

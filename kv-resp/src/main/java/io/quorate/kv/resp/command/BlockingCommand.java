@@ -2,7 +2,7 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.batch.Job;
-import io.quorate.kv.resp.blocking.BlockingRequest;
+import io.quorate.kv.resp.program.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.wire.Request;
 import java.util.List;
 import java.util.Optional;

@@ -1,24 +1,33 @@
 package io.quorate.kv.resp.command;
 
 import io.netty.channel.Channel;
+import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Pipeline;
+import io.quorate.kv.resp.blocking.Habit;
 import io.quorate.kv.resp.program.Unit;
+import io.quorate.kv.resp.program.UnitResult;
+import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.subscriber.Subscriber;
-import io.quorate.kv.resp.subscriber.SubscriptionKind;
+import io.quorate.kv.resp.tracking.Tracker;
+import io.quorate.kv.resp.tracking.TrackingOptions;
+import io.quorate.kv.resp.tracking.TrackingTable;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -58,11 +67,13 @@ public final class Client {
     private volatile boolean resp3;
     private volatile boolean evictable = true;
     private volatile @Nullable Subscriber subscriber;
+    private volatile @Nullable Tracker tracker;
     private volatile @Nullable BlockedCall blocked;
     private final LeaderNotices leaderNotices = new LeaderNotices();
     private @Nullable Link link;
     private Replies replies = Replies.ON;
-    private boolean findsData;
+    private Habit habit = Habit.NONE;
+    private @Nullable CompletableFuture<?> awaited;
     private boolean quitting;
 
     Client(Server server, long id, Channel channel) {
@@ -78,7 +89,8 @@ public final class Client {
     /**
      * Links this client to its connection and its subscriptions. Call it before the first request.
      */
-    public void attach(Link connection, Subscriber subscriptions) {
+    public void attach(Link connection, Subscriber subscriptions, TrackingTable tracked) {
+        tracker = new Tracker(tracked, new Invalidations(this));
         link = connection;
         subscriber = subscriptions;
     }
@@ -103,6 +115,9 @@ public final class Client {
             replies = Replies.ON;
         }
         Job job = start(request);
+        if (!transaction.isOpen() && !lastCommand.equals("client|caching")) {
+            tracker().setCachingCommand(false);
+        }
         if (!skips && replies == Replies.ON) {
             return job;
         }
@@ -191,7 +206,7 @@ public final class Client {
     }
 
     public long heldBytes() {
-        return transaction.heldBytes() + subscriber().heldBytes();
+        return transaction.heldBytes() + subscriber().heldBytes() + tracker().heldBytes();
     }
 
     public boolean isInTransaction() {
@@ -206,6 +221,7 @@ public final class Client {
     /** Ends the subscriptions and the blocking command of a connection that is closing. */
     public void release() {
         subscriber().close();
+        tracker().end();
         blockedCall().ifPresent(BlockedCall::cancel);
         blocked = null;
     }
@@ -219,20 +235,24 @@ public final class Client {
     }
 
     /**
-     * Checks that a subscriber or a blocked client is still authorized, and closes the connection
-     * if this node has stopped or is not a member, and so gets no more events. It is called every
-     * second, since such a client sends no requests that would trigger these checks.
+     * Checks that a subscriber, a tracking or a blocked client is still authorized, and closes the
+     * connection if this node has stopped or is not a member, and so gets no more events. It is
+     * called every second, since such a client sends no requests that would trigger these checks.
      */
     public void checkWhileWaiting() {
-        if (blocked == null && !isSubscribed()) {
+        boolean getsPushes = isSubscribed() || trackingOptions().isPresent();
+        if (blocked == null && !getsPushes) {
             return;
         }
         ServingState state = server.node().servingState();
         identity.recheck();
+        if (!state.isServing()) {
+            tracker().onLeaderLost();
+        }
         if (state == ServingState.NOT_A_MEMBER || state == ServingState.STOPPED) {
             quit();
             link().advance();
-        } else if (isSubscribed() && !identity.isKnown()) {
+        } else if (getsPushes && !identity.isKnown()) {
             link().disconnect("its user is no longer known");
         } else {
             blockedCall().ifPresent(BlockedCall::checkRole);
@@ -248,6 +268,34 @@ public final class Client {
         return Objects.requireNonNull(subscriber);
     }
 
+    Tracker tracker() {
+        return Objects.requireNonNull(tracker);
+    }
+
+    /** Empty while tracking is off. Safe to call from any thread. */
+    Optional<TrackingOptions> trackingOptions() {
+        return Optional.ofNullable(tracker).flatMap(Tracker::options);
+    }
+
+    /** The job for a command or transaction of this client. */
+    Job jobOf(Access access, Unit unit, Function<UnitResult, Bytes> onResult) {
+        Job job = tracker().job(access, unit, onResult);
+        CompletableFuture<?> settled = server.whenSettledFor(access, unit.steps());
+        if (settled.isDone()) {
+            return job;
+        }
+        advanceAfter(settled);
+        return job.after(Job.polling(() -> settled.isDone() ? Bytes.EMPTY : null));
+    }
+
+    /** Lets the pipeline go on once something has happened that a {@link Job#polling} waits for. */
+    void advanceAfter(CompletableFuture<?> event) {
+        if (!event.isDone() && event != awaited) {
+            awaited = event;
+            event.thenRunAsync(link()::advance, channel.eventLoop());
+        }
+    }
+
     LeaderNotices leaderNotices() {
         return leaderNotices;
     }
@@ -261,15 +309,14 @@ public final class Client {
         blocked = call;
     }
 
-    void unblock(boolean wasAnsweredAtOnce) {
+    void unblock(Habit changed) {
         blocked = null;
-        findsData = wasAnsweredAtOnce;
+        habit = changed;
         markActive();
     }
 
-    /** Whether the client's last blocking command was served without waiting. */
-    boolean findsData() {
-        return findsData;
+    Habit habit() {
+        return habit;
     }
 
     void setReplies(Replies mode) {
@@ -342,6 +389,7 @@ public final class Client {
         identity.use(Optional.empty());
         labels.remove("name");
         subscriber().removeAll();
+        tracker().end();
         replies = Replies.ON;
         database = 0;
         resp3 = false;
@@ -382,6 +430,7 @@ public final class Client {
                 // missing.
                 "qbuf=0 qbuf-free=0 argv-mem=0 obl=0 oll=0 omem=0 tot-mem=0",
                 "cmd=" + lastCommand,
+                "redir=" + TrackingCommands.redirect(this),
                 "resp=" + (resp3 ? 3 : 2),
                 "lib-name=" + labels.getOrDefault("lib-name", ""),
                 "lib-ver=" + labels.getOrDefault("lib-ver", "") + "\n");
@@ -392,6 +441,7 @@ public final class Client {
                 (isSubscribed() ? "P" : "")
                         + (transaction.isOpen() ? "x" : "")
                         + (blocked != null ? "b" : "")
+                        + TrackingCommands.letters(this)
                         + (evictable ? "" : "e");
         return flags.isEmpty() ? "N" : flags;
     }

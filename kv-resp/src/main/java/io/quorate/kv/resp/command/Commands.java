@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.command;
 
-import io.quorate.kv.resp.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.RespProgram;
+import io.quorate.kv.resp.program.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.wire.CommandTable;
 import io.quorate.kv.resp.program.wire.Request;
@@ -38,6 +38,10 @@ final class Commands {
         List<ClientCommand> all = new ArrayList<>();
         Map<String, Integer> versions = RespProgram.firstVersions();
         for (DataCommand data : RespProgram.commands()) {
+            if (data.name().startsWith("client|")) {
+                // These subcommands are for front ends.
+                continue;
+            }
             ClientCommand.Replicated command =
                     new ClientCommand.Replicated(
                             data.name(),
@@ -54,6 +58,7 @@ final class Commands {
                         TransactionCommands.all(),
                         ConnectionCommands.all(),
                         ClientListCommands.all(),
+                        TrackingCommands.all(),
                         ConfigCommands.all(),
                         PubSubCommands.all(),
                         ClusterCommands.all(),

@@ -112,6 +112,7 @@ final class ConfigCommands {
                                 name,
                                 server.inertValues().getOrDefault(parameter, parameter.initial())));
         all.put("appendonly", Topology.of(client).isDurable() ? "yes" : "no");
+        all.put("cluster-enabled", server.mode().isCluster(server.node().status()) ? "yes" : "no");
         all.put("maxclients", Integer.toString(server.clientsMax()));
         all.put("port", Integer.toString(client.localAddress().port()));
         all.put(

@@ -88,11 +88,11 @@ final class ConnectionCommands {
 
     private static Bytes greeting(Client client) {
         Reply reply = client.newReply().map(7);
-        reply.bulk("server").bulk("quorate");
-        reply.bulk("version").bulk(Server.VERSION);
+        reply.bulk("server").bulk("redis");
+        reply.bulk("version").bulk(Server.HELLO_VERSION);
         reply.bulk("proto").integer(client.isResp3() ? 3 : 2);
         reply.bulk("id").integer(client.id());
-        reply.bulk("mode").bulk("standalone");
+        reply.bulk("mode").bulk(client.server().mode().word(client.server().node().status()));
         boolean isMaster = client.server().node().servingState() == ServingState.SERVING;
         reply.bulk("role").bulk(isMaster ? "master" : "replica");
         return reply.bulk("modules").array(0).bytes();

@@ -27,11 +27,13 @@ final class ExecRequest {
         }
     }
 
+    private final Client client;
     private final int database;
     private final boolean resp3;
     private final List<Planned> commands;
 
     ExecRequest(Client client, List<Transaction.Queued> queue) {
+        this.client = client;
         this.database = client.database();
         this.resp3 = client.isResp3();
         this.commands = queue.stream().map(queued -> plan(client, queued)).toList();
@@ -64,7 +66,8 @@ final class ExecRequest {
                 selected = selected(command.request(), selected);
             }
         }
-        Job job = Job.of(access, new Unit(resp3, watches, steps).needing(version), this::reply);
+        Job job =
+                client.jobOf(access, new Unit(resp3, watches, steps).needing(version), this::reply);
         job.ifLarge(replies -> reply(replies.iterator()).pieces());
         return hasLocalPart ? job.asBarrier() : job;
     }

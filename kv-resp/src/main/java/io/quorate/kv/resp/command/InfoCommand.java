@@ -4,12 +4,14 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.Text;
-import io.quorate.kv.resp.subscriber.SubscriptionKind;
+import io.quorate.kv.resp.tracking.TrackingTable;
 import io.quorate.kv.v1.StatusReply;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -89,7 +91,8 @@ final class InfoCommand implements ClientCommand.Queueable {
         sections.put("Stats", stats(client.server()));
         sections.put("Replication", replication(topology));
         sections.put("Consensus", consensus(topology.status()));
-        sections.put("Cluster", lines("cluster_enabled:1"));
+        boolean isCluster = client.server().mode().isCluster(topology.status());
+        sections.put("Cluster", lines("cluster_enabled:" + (isCluster ? 1 : 0)));
         return sections;
     }
 
@@ -97,7 +100,7 @@ final class InfoCommand implements ClientCommand.Queueable {
         Duration uptime = Duration.ofMillis(topology.status().getUptimeMillis());
         return lines(
                 "redis_version:" + Server.VERSION,
-                "redis_mode:standalone",
+                "redis_mode:" + client.server().mode().word(topology.status()),
                 "server_name:quorate",
                 "quorate_version:" + topology.status().getVersion(),
                 "os:"
@@ -117,7 +120,9 @@ final class InfoCommand implements ClientCommand.Queueable {
     private static String replication(Topology topology) {
         String offset = "master_repl_offset:" + topology.status().getDecided();
         return topology.isMaster()
-                ? lines("role:master", "connected_slaves:" + topology.others().size(), offset)
+                ? lines("role:master", "connected_slaves:" + topology.others().size())
+                        + replicas(topology)
+                        + lines(offset)
                 : lines(
                         "role:slave",
                         "master_host:" + topology.primary().map(Topology.Node::host).orElse("?"),
@@ -127,11 +132,32 @@ final class InfoCommand implements ClientCommand.Queueable {
                         offset);
     }
 
+    /** The nodes that ROLE lists too. */
+    private static String replicas(Topology topology) {
+        StringBuilder text = new StringBuilder();
+        List<Topology.Node> others = topology.others();
+        for (int i = 0; i < others.size(); i++) {
+            text.append(
+                    lines(
+                            "slave"
+                                    + i
+                                    + ":ip="
+                                    + others.get(i).host()
+                                    + ",port="
+                                    + others.get(i).port()
+                                    + ",state=online,offset="
+                                    + topology.status().getDecided()
+                                    + ",lag=0"));
+        }
+        return text.toString();
+    }
+
     private static String clients(Server server) {
         return lines(
                 "connected_clients:" + server.clients().size(),
                 "maxclients:" + server.clientsMax(),
                 "blocked_clients:" + server.waiters().blocked(),
+                "tracking_clients:" + server.tracking().sizes().clients(),
                 "pubsub_clients:" + server.clients().stream().filter(Client::isSubscribed).count());
     }
 
@@ -161,6 +187,7 @@ final class InfoCommand implements ClientCommand.Queueable {
     }
 
     private static String stats(Server server) {
+        TrackingTable.Sizes tracked = server.tracking().sizes();
         return lines(
                 "total_connections_received:" + server.connectionsReceived(),
                 "total_commands_processed:" + server.commandsProcessed(),
@@ -169,7 +196,10 @@ final class InfoCommand implements ClientCommand.Queueable {
                 "pubsub_channels:" + server.channels().names(SubscriptionKind.CHANNEL).size(),
                 "pubsub_patterns:" + server.channels().names(SubscriptionKind.PATTERN).size(),
                 "pubsubshard_channels:"
-                        + server.channels().names(SubscriptionKind.SHARD_CHANNEL).size());
+                        + server.channels().names(SubscriptionKind.SHARD_CHANNEL).size(),
+                "tracking_total_keys:" + tracked.keys(),
+                "tracking_total_items:" + tracked.items(),
+                "tracking_total_prefixes:" + tracked.prefixes());
     }
 
     private static String consensus(StatusReply status) {

@@ -1,8 +1,8 @@
 package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
 import io.quorate.kv.resp.program.wire.Text;
-import io.quorate.kv.resp.subscriber.SubscriptionKind;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -32,7 +32,7 @@ record Plan(Optional<Access> access, int version, boolean isLocal, UnaryOperator
             return Job.answered(finish.apply(Bytes.EMPTY));
         }
         Job job =
-                Job.of(
+                client.jobOf(
                         access.get(),
                         client.unitOf(request).needing(version),
                         result -> finish.apply(result.replies().get(0)));

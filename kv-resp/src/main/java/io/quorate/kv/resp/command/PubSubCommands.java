@@ -1,27 +1,37 @@
 package io.quorate.kv.resp.command;
 
 import static io.quorate.kv.resp.command.LocalCommand.local;
-import static io.quorate.kv.resp.subscriber.SubscriptionKind.CHANNEL;
-import static io.quorate.kv.resp.subscriber.SubscriptionKind.PATTERN;
-import static io.quorate.kv.resp.subscriber.SubscriptionKind.SHARD_CHANNEL;
+import static io.quorate.kv.resp.program.pubsub.SubscriptionKind.CHANNEL;
+import static io.quorate.kv.resp.program.pubsub.SubscriptionKind.PATTERN;
+import static io.quorate.kv.resp.program.pubsub.SubscriptionKind.SHARD_CHANNEL;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.pubsub.CountCommands;
+import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
+import io.quorate.kv.resp.program.wire.Replies;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
-import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
+import io.quorate.kv.resp.subscriber.Channels;
 import io.quorate.kv.resp.subscriber.Subscriber;
-import io.quorate.kv.resp.subscriber.SubscriptionKind;
+import io.quorate.kv.resp.subscriber.SubscriberCounts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Pub/sub. Messages go through the log; subscriptions and their counts belong to this node. */
+/**
+ * Pub/sub. Messages and the numbers of subscribers go through the log. While this node's numbers
+ * cannot be stored, or the program is too old to know any, the node counts its own subscribers.
+ */
 final class PubSubCommands {
 
     private static final List<String> FLAGS = List.of("pubsub");
@@ -31,8 +41,6 @@ final class PubSubCommands {
      * the subscription.
      */
     private static final Request VERSION = new Request(List.of(Text.bytes("subscribe")));
-
-    private static final Bytes ANY = Text.bytes("*");
 
     private interface Change {
         Job apply(Client client, SubscriptionKind kind, Request request);
@@ -81,18 +89,58 @@ final class PubSubCommands {
             return FLAGS;
         }
 
-        /**
-         * Counts the receivers before publishing, since a receiver may unsubscribe before the reply
-         * is built.
-         */
+        /** Counts before publishing, since a receiver may unsubscribe before the reply is built. */
         @Override
         public Plan plan(Client client, Request request) {
-            int receivers = client.server().channels().receivers(kind, request.get(1));
+            Channels channels = client.server().channels();
+            SubscriberCounts counts = channels.counts();
+            boolean isStored =
+                    !counts.isBehind() && counts.whenStored(kind, request.get(1)).isDone();
+            long own = isStored ? 0 : channels.receivers(kind, request.get(1));
             return new Plan(
                     Optional.of(Access.WRITE),
                     Databases.TYPED_VERSION,
                     false,
-                    none -> new Reply(false).integer(receivers).bytes());
+                    stored ->
+                            counts.isBehind()
+                                    ? new Reply(false)
+                                            .integer(Math.max(own, Replies.integer(stored)))
+                                            .bytes()
+                                    : stored);
+        }
+    }
+
+    /** A subcommand of PUBSUB, with its answer for the subscribers of this node alone. */
+    private record Introspection(LocalCommand ofNode, Access access)
+            implements ClientCommand.Queueable {
+
+        @Override
+        public String name() {
+            return ofNode.name();
+        }
+
+        @Override
+        public int arity() {
+            return ofNode.arity();
+        }
+
+        @Override
+        public Optional<KvRole> role() {
+            return READER;
+        }
+
+        /** It names no version, so that an earlier one runs the rest of a transaction. */
+        @Override
+        public Plan plan(Client client, Request request) {
+            return new Plan(
+                    Optional.of(access),
+                    1,
+                    true,
+                    stored ->
+                            Replies.isError(stored)
+                                            || client.server().channels().counts().isBehind()
+                                    ? ofNode.plan(client, request).finish().apply(stored)
+                                    : stored);
         }
     }
 
@@ -106,16 +154,17 @@ final class PubSubCommands {
         }
         all.add(new Publish("publish", CHANNEL));
         all.add(new Publish("spublish", SHARD_CHANNEL));
-        all.add(local("pubsub|channels", -2, names(CHANNEL)));
-        all.add(local("pubsub|shardchannels", -2, names(SHARD_CHANNEL)));
-        all.add(local("pubsub|numsub", -2, counts(CHANNEL)));
-        all.add(local("pubsub|shardnumsub", -2, counts(SHARD_CHANNEL)));
+        all.add(new Introspection(local("pubsub|channels", -2, names(CHANNEL)), Access.SEARCH));
         all.add(
-                local(
-                        "pubsub|numpat",
-                        2,
-                        (client, request, reply) ->
-                                reply.integer(client.server().channels().names(PATTERN).size())));
+                new Introspection(
+                        local("pubsub|shardchannels", -2, names(SHARD_CHANNEL)), Access.SEARCH));
+        all.add(new Introspection(local("pubsub|numsub", -2, counts(CHANNEL)), Access.READ));
+        all.add(
+                new Introspection(
+                        local("pubsub|shardnumsub", -2, counts(SHARD_CHANNEL)), Access.READ));
+        all.add(
+                new Introspection(
+                        local("pubsub|numpat", 2, PubSubCommands::patterns), Access.SEARCH));
         return all;
     }
 
@@ -128,27 +177,62 @@ final class PubSubCommands {
      */
     private static Job subscribe(Client client, SubscriptionKind kind, Request request) {
         if (client.subscriber().hasBegun()) {
-            return Job.answered(add(client, kind, request));
+            return Job.polling(add(client, kind, request)).holding(request.bytes());
         }
-        return Job.of(
-                        Access.READ,
-                        client.unitOf(VERSION).needing(Databases.TYPED_VERSION),
-                        result -> {
-                            client.subscriber().beginAfter(result.replies().get(0).getLong(0));
-                            return add(client, kind, request);
-                        })
+        AtomicReference<Supplier<@Nullable Bytes>> confirmation = new AtomicReference<>();
+        Job version =
+                Job.of(
+                                Access.READ,
+                                client.unitOf(VERSION).needing(Databases.TYPED_VERSION),
+                                result -> {
+                                    client.subscriber()
+                                            .beginAfter(result.replies().get(0).getLong(0));
+                                    confirmation.set(add(client, kind, request));
+                                    return Bytes.EMPTY;
+                                })
+                        .ifRefused(
+                                error -> {
+                                    confirmation.set(() -> Reply.of(error));
+                                    return Bytes.EMPTY;
+                                });
+        return Job.polling(() -> Objects.requireNonNull(confirmation.get()).get())
+                .after(version)
                 .holding(request.bytes())
                 .asBarrier();
     }
 
-    private static Bytes add(Client client, SubscriptionKind kind, Request request) {
+    private static Supplier<@Nullable Bytes> add(
+            Client client, SubscriptionKind kind, Request request) {
         Reply reply = client.newReply();
         for (Bytes name : request.from(1)) {
             client.subscriber().add(kind, name);
             confirm(client.subscriber(), kind, "subscribe", name, reply);
         }
         client.leaderNotices().check(client);
-        return reply.bytes();
+        return onceCounted(client, reply);
+    }
+
+    /**
+     * Holds a confirmation back, and later messages with it, until every node counts the change.
+     */
+    private static Supplier<@Nullable Bytes> onceCounted(Client client, Reply confirmation) {
+        CompletableFuture<?> stored = client.server().channels().counts().whenStored();
+        client.subscriber().beginConfirmation();
+        client.advanceAfter(stored);
+        return () -> stored.isDone() ? client.subscriber().endConfirmation(confirmation) : null;
+    }
+
+    /**
+     * Completes once a command would count the subscriptions that have begun or ended at this node,
+     * such as those of a connection that has just closed.
+     */
+    static CompletableFuture<?> whenCountedFor(Request request, SubscriberCounts counts) {
+        return switch (request.word(0)) {
+            case "publish" -> counts.whenStored(CHANNEL, request.get(1));
+            case "spublish" -> counts.whenStored(SHARD_CHANNEL, request.get(1));
+            case "pubsub" -> counts.whenStored();
+            default -> CompletableFuture.completedFuture(true);
+        };
     }
 
     private static Job unsubscribe(Client client, SubscriptionKind kind, Request request) {
@@ -162,7 +246,7 @@ final class PubSubCommands {
             subscriber.remove(kind, name);
             confirm(subscriber, kind, "unsubscribe", name, reply);
         }
-        return Job.answered(reply.bytes());
+        return Job.polling(onceCounted(client, reply)).holding(reply.size());
     }
 
     private static void confirm(
@@ -180,16 +264,10 @@ final class PubSubCommands {
 
     private static LocalCommand.Handler names(SubscriptionKind kind) {
         return (client, request, reply) -> {
-            if (request.size() > 3) {
-                throw new RespError(
-                        "ERR unknown subcommand or wrong number of arguments for '"
-                                + request.excerpt(1)
-                                + "'. Try PUBSUB HELP.");
-            }
             List<Bytes> names =
                     client.server()
                             .channels()
-                            .namesMatching(kind, request.size() == 3 ? request.get(2) : ANY);
+                            .namesMatching(kind, CountCommands.patternOf(request));
             reply.array(names.size());
             names.forEach(reply::bulk);
         };
@@ -202,5 +280,9 @@ final class PubSubCommands {
                 reply.bulk(name).integer(client.server().channels().subscribers(kind, name));
             }
         };
+    }
+
+    private static void patterns(Client client, Request request, Reply reply) {
+        reply.integer(client.server().channels().names(PATTERN).size());
     }
 }

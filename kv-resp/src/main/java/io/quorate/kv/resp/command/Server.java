@@ -3,11 +3,16 @@ package io.quorate.kv.resp.command;
 import io.netty.channel.Channel;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.resp.blocking.Waiters;
+import io.quorate.kv.resp.program.Unit;
+import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.subscriber.Channels;
+import io.quorate.kv.resp.tracking.Tracking;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,19 +23,27 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Server {
 
-    /** The Redis version that is reported. Clients use it to choose their commands. */
+    /** The Redis version in INFO. Clients use it to choose their commands. */
     static final String VERSION = "7.0.0";
+
+    /**
+     * The version in HELLO. redis-py and Jedis cache only if it is at least this, although tracking
+     * is older. Libraries that choose commands by version read INFO.
+     */
+    static final String HELLO_VERSION = "7.4.0";
 
     private final KvNode node;
     private final Map<Long, Client> clients = new ConcurrentSkipListMap<>();
     private final AtomicLong lastId = new AtomicLong();
     private final Channels channels;
     private final Waiters waiters;
+    private final Tracking tracking;
     private final Map<InertParameter, String> inertValues = new ConcurrentHashMap<>();
     private final AtomicLong peakMemory = new AtomicLong();
     private final int connectionsMax;
     private volatile long connectionsAtReset;
     private volatile long commandsAtReset;
+    private volatile Mode mode = Mode.AUTO;
     private volatile int clientsMax;
     private volatile int idleSecondsMax;
 
@@ -38,7 +51,13 @@ public final class Server {
      * Creates the state of a front end for which the node allows {@code connectionsMax}
      * connections.
      */
-    public Server(KvNode node, int connectionsMax, Channels channels, Waiters waiters) {
+    public Server(
+            KvNode node,
+            int connectionsMax,
+            Channels channels,
+            Waiters waiters,
+            Tracking tracking) {
+        this.tracking = tracking;
         this.channels = channels;
         this.waiters = waiters;
         this.connectionsMax = connectionsMax;
@@ -77,6 +96,31 @@ public final class Server {
         return waiters;
     }
 
+    public Tracking tracking() {
+        return tracking;
+    }
+
+    /**
+     * Completes once the cluster knows what these commands depend on of this node's subscribers and
+     * blocked clients. That is nearly always at once.
+     */
+    CompletableFuture<?> whenSettledFor(Access access, List<Unit.Step> steps) {
+        CompletableFuture<?> settled =
+                access == Access.WRITE
+                        ? waiters.whenSettled(steps)
+                        : CompletableFuture.completedFuture(true);
+        if (channels.counts().isChanging()
+                && steps.stream()
+                        .anyMatch(
+                                step ->
+                                        !PubSubCommands.whenCountedFor(
+                                                        step.request(), channels.counts())
+                                                .isDone())) {
+            return CompletableFuture.allOf(settled, channels.counts().whenStored());
+        }
+        return settled;
+    }
+
     /** The values that CONFIG SET has stored for the parameters that have no effect. */
     Map<InertParameter, String> inertValues() {
         return inertValues;
@@ -105,6 +149,14 @@ public final class Server {
     /** The node's limit of connections. Setting {@link #clientsMax} above it has no effect. */
     int connectionsMax() {
         return connectionsMax;
+    }
+
+    Mode mode() {
+        return mode;
+    }
+
+    public void mode(Mode configured) {
+        mode = configured;
     }
 
     int clientsMax() {

@@ -11,6 +11,11 @@ public interface EventConsumer {
      */
     boolean isListening();
 
+    /** Whether the consumer currently needs an {@link Event.Changed} for every changed key. */
+    default boolean wantsChanges() {
+        return false;
+    }
+
     void onEvent(long version, Event event);
 
     /**

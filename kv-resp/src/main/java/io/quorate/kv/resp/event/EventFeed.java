@@ -1,8 +1,11 @@
 package io.quorate.kv.resp.event;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.program.ProgramListener;
+import io.quorate.kv.program.KeyListener;
+import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.data.Entry;
 import io.quorate.kv.resp.program.data.Event;
+import io.quorate.kv.resp.program.data.TouchedKeys;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -14,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * for clients. If the event loop falls too far behind, events are dropped, and {@link
  * EventConsumer#onGap} reports the loss.
  */
-public final class EventFeed implements ProgramListener {
+public final class EventFeed implements KeyListener {
 
     /** The most events that one task handles before the event loop serves its connections again. */
     private static final int EVENTS_OF_TURN = 1_024;
@@ -56,6 +59,28 @@ public final class EventFeed implements ProgramListener {
         queuedBytes.addAndGet(bytes);
         queue.add(new Emitted(version, events, bytes));
         schedule();
+    }
+
+    @Override
+    public boolean wantsKeys() {
+        return consumer.wantsChanges();
+    }
+
+    @Override
+    public void onKeys(long version, String table, List<Bytes> keys) {
+        if (Databases.holdsKeys(table) && !keys.isEmpty()) {
+            onEvents(
+                    version,
+                    keys.stream()
+                            .map(
+                                    key ->
+                                            new Event.Changed(
+                                                            Entry.keyIn(key),
+                                                            TouchedKeys.ANYBODY,
+                                                            false)
+                                                    .encode())
+                            .toList());
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.blocking.Handover;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.wire.Reply;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ record Interpreter(Databases databases) {
             databases.budget().replied(reply.size());
             replies.add(reply);
         }
+        Handover.serveSignalled(databases);
         return result.apply(replies);
     }
 
@@ -49,5 +51,6 @@ record Interpreter(Databases databases) {
     /** Writes the cached changes back to the tables, after the last {@link Unit} of the call. */
     void writeBack() {
         databases.writeBack();
+        databases.touched().announce(databases.context());
     }
 }

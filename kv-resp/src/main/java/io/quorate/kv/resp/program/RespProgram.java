@@ -5,9 +5,11 @@ import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.resp.program.blocking.Handover;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.data.Fix;
+import io.quorate.kv.resp.program.roster.Roster;
 import io.quorate.kv.resp.program.wire.CommandTable;
 import java.util.HashMap;
 import java.util.List;
@@ -120,18 +122,28 @@ public final class RespProgram implements BatchProgram {
     @Override
     public void wake(ProgramContext context) {
         Databases.sweep(context);
+        if (version.number() >= Roster.VERSION) {
+            Databases databases = databases(context);
+            Handover.sweep(databases);
+            databases.writeBack();
+        }
     }
 
     @Override
     public void onExpired(ProgramContext context, String table, List<Bytes> keys) {
         if (version.number() >= Databases.TYPED_VERSION) {
-            new Databases(
-                            context,
-                            new UnitBudget(context.work()),
-                            context.random(),
-                            version.number(),
-                            commands)
-                    .announceExpired(table, keys);
+            Databases databases = databases(context);
+            databases.announceExpired(table, keys);
+            Handover.callSignalled(databases);
         }
+    }
+
+    private Databases databases(ProgramContext context) {
+        return new Databases(
+                context,
+                new UnitBudget(context.work()),
+                context.random(),
+                version.number(),
+                commands);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.kv.resp.program;
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.resp.program.blocking.TicketCommands;
 import io.quorate.kv.resp.program.data.Budget;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Databases;
@@ -17,7 +18,9 @@ import io.quorate.kv.resp.program.key.KeyCommands;
 import io.quorate.kv.resp.program.key.ObjectCommands;
 import io.quorate.kv.resp.program.key.ScanCommands;
 import io.quorate.kv.resp.program.list.ListCommands;
+import io.quorate.kv.resp.program.pubsub.CountCommands;
 import io.quorate.kv.resp.program.pubsub.PublishCommands;
+import io.quorate.kv.resp.program.roster.RosterCommands;
 import io.quorate.kv.resp.program.script.FunctionCommands;
 import io.quorate.kv.resp.program.script.ScriptCommands;
 import io.quorate.kv.resp.program.set.SetCommands;
@@ -27,6 +30,7 @@ import io.quorate.kv.resp.program.stream.StreamCommands;
 import io.quorate.kv.resp.program.string.BitCommands;
 import io.quorate.kv.resp.program.string.CounterCommands;
 import io.quorate.kv.resp.program.string.StringCommands;
+import io.quorate.kv.resp.program.tracking.RecordingCommands;
 import io.quorate.kv.resp.program.wire.CommandTable;
 import io.quorate.kv.resp.program.zset.SortedSetCommands;
 import java.util.ArrayList;
@@ -116,8 +120,19 @@ enum RespVersion {
         }
     },
 
-    /** The fixes of release 0.4.0. */
-    V4;
+    /** The fixes of release 0.4.0, and what the cluster knows of the clients of its front ends. */
+    V4 {
+        @Override
+        List<DataCommand> newCommands() {
+            return Stream.of(
+                            RosterCommands.all(),
+                            CountCommands.all(),
+                            TicketCommands.all(),
+                            RecordingCommands.all())
+                    .flatMap(List::stream)
+                    .toList();
+        }
+    };
 
     static RespVersion newest() {
         return values()[values().length - 1];

@@ -60,6 +60,11 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
         return !watches.isEmpty() && watches.get(0).isVersion();
     }
 
+    /** A unit of one command. */
+    public static Unit of(boolean resp3, int database, Request request) {
+        return new Unit(resp3, List.of(), List.of(new Step(database, request)));
+    }
+
     public byte[] encode() {
         int size = 1 + 2 * Integer.BYTES;
         for (Watch watch : watches) {

@@ -3,12 +3,15 @@ package io.quorate.kv.resp.subscriber;
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.resp.program.pubsub.ChannelPattern;
+import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /** The subscriptions of all event loops of a node. Thread-safe. */
 public final class Channels {
@@ -16,13 +19,19 @@ public final class Channels {
     /** A subscriber with less backlog than this does not count as slow. */
     private static final long SLOW_BYTES_MIN = 64 << 10;
 
+    private final SubscriberCounts counts;
     private final BufferLimit buffers;
     private final long backlogBytesMax;
     private final List<Subscriptions> loops = new CopyOnWriteArrayList<>();
 
-    public Channels(ClientBudget budget) {
+    public Channels(ClientBudget budget, SubscriberCounts counts) {
+        this.counts = counts;
         this.buffers = budget.buffers();
         this.backlogBytesMax = budget.limits().unreadBytesMax() / 2;
+    }
+
+    public SubscriberCounts counts() {
+        return counts;
     }
 
     /** Creates the subscriptions of one more event loop. */
@@ -93,12 +102,13 @@ public final class Channels {
             }
         }
         if (isMemoryShort()) {
-            disconnectFurthestBehind(caller);
+            disconnectFurthestBehind(caller, served);
             loops.stream().filter(loop -> !loop.equals(caller)).forEach(Subscriptions::relieveSoon);
         }
     }
 
-    void disconnectFurthestBehind(Subscriptions caller) {
+    /** Chooses among the subscribers of an event loop, and further clients that get pushes. */
+    void disconnectFurthestBehind(Subscriptions caller, List<Subscriber> further) {
         long largest =
                 loops.stream()
                         .flatMap(Subscriptions::all)
@@ -106,8 +116,7 @@ public final class Channels {
                         .max()
                         .orElse(0);
         List<Subscriber> behind =
-                caller.all()
-                        .map(Map.Entry::getKey)
+                Stream.concat(caller.all().map(Map.Entry::getKey), further.stream())
                         .filter(each -> backlog(each) >= Math.max(SLOW_BYTES_MIN, largest / 2))
                         .distinct()
                         .toList();
@@ -126,6 +135,6 @@ public final class Channels {
     }
 
     private static long backlog(Subscriber subscriber) {
-        return subscriber.output().backlogBytes();
+        return subscriber.backlogBytes();
     }
 }

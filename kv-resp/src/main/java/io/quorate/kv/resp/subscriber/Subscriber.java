@@ -1,12 +1,19 @@
 package io.quorate.kv.resp.subscriber;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
+import io.quorate.kv.resp.program.wire.Reply;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The subscriptions of one connection. Other threads may only read the subscription counts. */
 public final class Subscriber {
@@ -38,6 +45,11 @@ public final class Subscriber {
     private final Map<SubscriptionKind, Set<Bytes>> names = new EnumMap<>(SubscriptionKind.class);
     private final AtomicIntegerArray counts =
             new AtomicIntegerArray(SubscriptionKind.values().length);
+
+    /** For each confirmation that is not sent yet, the messages that must follow it. */
+    private final Deque<List<Frame>> unconfirmed = new ArrayDeque<>(1);
+
+    private final AtomicLong unconfirmedBytes = new AtomicLong();
     private volatile boolean subscribed;
     private long heldBytes;
     private long afterVersion = NOT_BEGUN;
@@ -97,6 +109,38 @@ public final class Subscriber {
     public void close() {
         closed = true;
         removeAll();
+        unconfirmed.forEach(messages -> messages.forEach(Frame::release));
+        unconfirmed.clear();
+    }
+
+    /** Holds back further messages, since a change of the subscriptions has yet to be confirmed. */
+    public void beginConfirmation() {
+        unconfirmed.add(new ArrayList<>());
+    }
+
+    /** Returns the oldest confirmation together with the messages that have waited for it. */
+    public Bytes endConfirmation(Reply confirmation) {
+        for (Frame message : Objects.requireNonNullElse(unconfirmed.poll(), List.<Frame>of())) {
+            confirmation.raw(message.bytes());
+            unconfirmedBytes.addAndGet(-message.bytes().size());
+            message.release();
+        }
+        return confirmation.bytes();
+    }
+
+    void push(Frame message) {
+        if (closed || unconfirmed.isEmpty()) {
+            output.push(message);
+        } else {
+            message.retain();
+            unconfirmed.getLast().add(message);
+            unconfirmedBytes.addAndGet(message.bytes().size());
+        }
+    }
+
+    /** The size of the messages that wait. Safe to call from any thread. */
+    long backlogBytes() {
+        return output.backlogBytes() + unconfirmedBytes.get();
     }
 
     /** The subscribed channels or patterns of one kind, the oldest first. */
@@ -122,9 +166,14 @@ public final class Subscriber {
 
     /** Sends a message to this subscriber alone, without ordering it through the replicated log. */
     public void send(Bytes channel, Bytes payload) {
-        output.push(
-                loop.frame(output.isResp3(), SubscriptionKind.CHANNEL, List.of(channel, payload)));
-        output.flush();
+        send(
+                loop.frame(output.isResp3(), SubscriptionKind.CHANNEL, List.of(channel, payload))
+                        .bytes());
+    }
+
+    /** Sends encoded pushes to this connection alone, and closes it if it reads too slowly. */
+    public void send(Bytes pushes) {
+        loop.send(this, pushes);
     }
 
     Output output() {

@@ -4,6 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.resp.event.EventConsumer;
 import io.quorate.kv.resp.program.data.Event;
+import io.quorate.kv.resp.program.pubsub.ChannelPattern;
+import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
 import io.quorate.kv.resp.program.wire.Reply;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -68,6 +70,7 @@ public final class Subscriptions implements EventConsumer {
         of(kind).computeIfAbsent(name, absent -> new ConcurrentHashMap<>(2))
                 .put(subscriber, afterVersion);
         count.incrementAndGet();
+        node.counts().add(kind, name, 1);
     }
 
     void remove(SubscriptionKind kind, Bytes name, Subscriber subscriber) {
@@ -78,6 +81,7 @@ public final class Subscriptions implements EventConsumer {
                             return subscribers.isEmpty() ? null : subscribers;
                         });
         count.decrementAndGet();
+        node.counts().add(kind, name, -1);
     }
 
     /** Each subscription's subscriber, with the version after which it gets messages. */
@@ -139,8 +143,8 @@ public final class Subscriptions implements EventConsumer {
         subscribers.forEach(
                 (subscriber, afterVersion) -> {
                     if (version > afterVersion) {
-                        Subscriber.Output output = subscriber.output();
-                        output.push(byProtocol.computeIfAbsent(output.isResp3(), encode));
+                        subscriber.push(
+                                byProtocol.computeIfAbsent(subscriber.output().isResp3(), encode));
                         reached.add(subscriber);
                     }
                 });
@@ -158,6 +162,12 @@ public final class Subscriptions implements EventConsumer {
         // Copy to an array of the exact size: a reply's buffer can be twice as large as its
         // content.
         return new Frame(Bytes.wrap(message.bytes().toByteArray()), memory);
+    }
+
+    void send(Subscriber subscriber, Bytes push) {
+        subscriber.push(new Frame(Bytes.wrap(push.toByteArray()), memory));
+        subscriber.output().flush();
+        node.disconnectSlow(this, List.of(subscriber));
     }
 
     @Override
@@ -178,7 +188,7 @@ public final class Subscriptions implements EventConsumer {
             loop.execute(
                     () -> {
                         isReliefDue.set(false);
-                        node.disconnectFurthestBehind(this);
+                        node.disconnectFurthestBehind(this, List.of());
                     });
         }
     }

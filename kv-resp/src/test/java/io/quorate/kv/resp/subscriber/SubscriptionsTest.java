@@ -2,11 +2,18 @@ package io.quorate.kv.resp.subscriber;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.concurrent.EventExecutor;
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.resp.FakeNode;
+import io.quorate.kv.resp.batch.Batchers;
+import io.quorate.kv.resp.enrolment.Enrolment;
 import io.quorate.kv.resp.program.data.Event;
+import io.quorate.kv.resp.program.pubsub.ChannelPattern;
+import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
 import io.quorate.kv.resp.program.wire.Text;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +32,7 @@ class SubscriptionsTest {
     private final ClientBudget budget =
             ClientBudget.of(
                     new FrontEndLimits(100, 100, 2 << 20, 6 << 20, Duration.ZERO, Duration.ZERO));
-    private final Channels node = new Channels(budget);
+    private final Channels node = new Channels(budget, unstoredCounts());
     private final List<Subscriptions> loops =
             List.of(node.addLoop(Runnable::run), node.addLoop(Runnable::run));
 
@@ -244,5 +251,12 @@ class SubscriptionsTest {
 
     private void publish(long version) {
         loops.get(0).onEvent(version, new Event.Message(NEWS, Text.bytes(Long.toString(version))));
+    }
+
+    /** Counts on an event loop that never runs. */
+    private static SubscriberCounts unstoredCounts() {
+        FakeNode fake = new FakeNode();
+        EventExecutor loop = new EmbeddedChannel().eventLoop();
+        return new SubscriberCounts(new Enrolment(fake, loop, Batchers.settling(fake, loop)));
     }
 }

@@ -24,6 +24,7 @@ final class CachedTable {
     }
 
     private final ProgramTable table;
+    private final TouchedKeys touched;
 
     /** Whether the limit on slots also holds for strings and for absent keys. */
     private final boolean isBounded;
@@ -33,12 +34,14 @@ final class CachedTable {
     /** The changed cache entries, in the order of their first change. */
     private final List<Slot> dirty = new ArrayList<>();
 
-    CachedTable(ProgramTable table, boolean isBounded) {
+    CachedTable(ProgramTable table, TouchedKeys touched, boolean isBounded) {
         this.isBounded = isBounded;
         this.table = table;
+        this.touched = touched;
     }
 
     @Nullable Entry get(Bytes key) {
+        touched.onRead(key);
         Slot slot = slots.get(key);
         if (slot != null) {
             return slot.entry;
@@ -70,6 +73,7 @@ final class CachedTable {
 
     /** Stores an entry that has not expired. */
     void put(Entry entry) {
+        touched.onChange(entry.key());
         if (!isCacheable(entry)) {
             forget(entry.key());
             write(entry);
@@ -84,6 +88,7 @@ final class CachedTable {
     }
 
     void delete(Bytes key) {
+        touched.onChange(key);
         forget(key);
         table.delete(Entry.storageKey(key));
     }

@@ -238,7 +238,7 @@ public final class Database {
      * create, rename or copy.
      */
     public void signalReady(Bytes key) {
-        all.context().emit(new Event.Ready(index, key).encode());
+        all.signals().emit(new Event.Ready(index, key));
     }
 
     /**

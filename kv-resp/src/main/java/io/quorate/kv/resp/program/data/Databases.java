@@ -41,6 +41,8 @@ public final class Databases {
     private final PageStore pageStore;
     private final PageCache pages;
     private final KeyspaceEvents events;
+    private final Signals signals;
+    private final TouchedKeys touched = new TouchedKeys();
     private final Map<Integer, CachedTable> tables = new TreeMap<>();
     private final @Nullable Database[] opened = new Database[COUNT];
     private long trimmedAtStep;
@@ -62,6 +64,7 @@ public final class Databases {
         this.pageStore = new PageStore(context);
         this.pages = new PageCache(pageStore, budget);
         this.events = new KeyspaceEvents(context, meta);
+        this.signals = new Signals(context);
     }
 
     /**
@@ -77,8 +80,9 @@ public final class Databases {
         Database database = get(index);
         Reply reply = new Reply(resp3);
         try {
-            commands.of(request).handler().run(database, request, reply);
-
+            DataCommand command = commands.of(request);
+            touched.beginCommand(command.access());
+            command.handler().run(database, request, reply);
         } catch (RespError e) {
             reply = new Reply(resp3).error(e);
         }
@@ -106,6 +110,19 @@ public final class Databases {
 
     public boolean has(Fix fix) {
         return version >= fix.firstVersion();
+    }
+
+    public Signals signals() {
+        return signals;
+    }
+
+    public TouchedKeys touched() {
+        return touched;
+    }
+
+    /** Whether a table of the program has the keys of a database. */
+    public static boolean holdsKeys(String table) {
+        return table.startsWith(TABLE_PREFIX);
     }
 
     public KeyspaceEvents events() {
@@ -167,7 +184,9 @@ public final class Databases {
                 number,
                 absent ->
                         new CachedTable(
-                                context.table(TABLE_PREFIX + number), has(Fix.CACHED_KEYS)));
+                                context.table(TABLE_PREFIX + number),
+                                touched,
+                                has(Fix.CACHED_KEYS)));
     }
 
     /** Writes back the cached changes, at the end of the program call. */

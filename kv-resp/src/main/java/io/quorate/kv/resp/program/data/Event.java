@@ -11,6 +11,8 @@ public sealed interface Event {
     byte SHARD_MESSAGE = 's';
     byte READY = 'r';
     byte REPLACED = 'd';
+    byte CALLED = 't';
+    byte CHANGED = 'c';
 
     /** A message for the subscribers of a channel, and of the patterns that match it. */
     record Message(Bytes channel, Bytes payload) implements Event {
@@ -44,12 +46,48 @@ public sealed interface Event {
         }
     }
 
+    /** The blocked client with this ticket has a reply waiting, or should try again. */
+    record Called(long enrolment, long ticket) implements Event {
+        @Override
+        public Bytes encode() {
+            ByteBuffer out = ByteBuffer.allocate(1 + 2 * Long.BYTES).put(CALLED);
+            return Bytes.wrap(out.putLong(enrolment).putLong(ticket).array());
+        }
+    }
+
+    /**
+     * A call has changed a key, in any database. The program emits it only where {@link
+     * TouchedKeys} knows more than the changed row tells.
+     *
+     * @param writer the one client that has changed the key, or {@link TouchedKeys#ANYBODY}
+     * @param followsRead whether a tracking client has read the key earlier in the same call
+     */
+    record Changed(Bytes key, long writer, boolean followsRead) implements Event {
+        private static final int HEADER_BYTES = 2 + Long.BYTES;
+
+        @Override
+        public Bytes encode() {
+            ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + key.size()).put(CHANGED);
+            key.copyTo(out.put((byte) (followsRead ? 1 : 0)).putLong(writer));
+            return Bytes.wrap(out.array());
+        }
+
+        private static Changed decode(Bytes encoded) {
+            return new Changed(
+                    encoded.slice(HEADER_BYTES, encoded.size()),
+                    encoded.getLong(2),
+                    encoded.get(1) == 1);
+        }
+    }
+
     Bytes encode();
 
     static Event decode(Bytes encoded) {
         return switch (encoded.get(0)) {
             case READY -> new Ready(encoded.get(1), encoded.slice(2, encoded.size()));
             case REPLACED -> new Replaced(encoded.get(1));
+            case CALLED -> new Called(encoded.getLong(1), encoded.getLong(1 + Long.BYTES));
+            case CHANGED -> Changed.decode(encoded);
             case SHARD_MESSAGE -> decodeMessage(encoded, ShardMessage::new);
             default -> decodeMessage(encoded, Message::new);
         };

@@ -27,7 +27,13 @@ public enum Fix {
     LONG_STRINGS(4),
 
     /** A key that a call has in its cache is charged less, and that cache is bounded. */
-    CACHED_KEYS(4);
+    CACHED_KEYS(4),
+
+    /** PUBLISH and PUBSUB count the subscribers of all nodes, also in a script. */
+    SUBSCRIBER_COUNTS(4),
+
+    /** A command that fills a key also serves the clients that are blocked on it. */
+    HANDOVER(4);
 
     private static final List<Fix> ALL = List.of(values());
 

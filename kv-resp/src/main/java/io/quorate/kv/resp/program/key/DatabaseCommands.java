@@ -75,7 +75,7 @@ public final class DatabaseCommands {
     }
 
     private static void signalReplaced(Databases all, int index) {
-        all.context().emit(new Event.Replaced(index).encode());
+        all.signals().emit(new Event.Replaced(index));
     }
 
     private static void checkFlushMode(Request request) {

@@ -7,32 +7,37 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Event;
+import io.quorate.kv.resp.program.data.Fix;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/**
- * The part of pub/sub that runs in the program. The program does not know the subscribers, so
- * PUBLISH answers 0, and the front end substitutes its own count.
- */
+/** Publishing. Before {@link Fix#SUBSCRIBER_COUNTS}, the program knows no subscribers. */
 public final class PublishCommands {
 
     private PublishCommands() {}
 
     public static List<DataCommand> all() {
         return List.of(
-                write("publish", 3, publisher(Event.Message::new)),
-                write("spublish", 3, publisher(Event.ShardMessage::new)),
+                write("publish", 3, publisher(SubscriptionKind.CHANNEL, Event.Message::new)),
+                write(
+                        "spublish",
+                        3,
+                        publisher(SubscriptionKind.SHARD_CHANNEL, Event.ShardMessage::new)),
                 read("subscribe", 1, PublishCommands::version));
     }
 
-    private static DataCommand.Handler publisher(BiFunction<Bytes, Bytes, Event> message) {
+    private static DataCommand.Handler publisher(
+            SubscriptionKind kind, BiFunction<Bytes, Bytes, Event> message) {
         return (db, request, reply) -> {
             db.budget().changed(request.bytes());
             db.all().context().emit(message.apply(request.get(1), request.get(2)).encode());
-            reply.integer(0);
+            reply.integer(
+                    db.all().has(Fix.SUBSCRIBER_COUNTS)
+                            ? new StoredCounts(db).receivers(kind, request.get(1))
+                            : 0);
         };
     }
 

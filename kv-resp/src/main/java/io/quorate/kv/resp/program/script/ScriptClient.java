@@ -100,7 +100,8 @@ final class ScriptClient {
 
     private Reply dispatch(Request request) {
         String name = request.word(0);
-        if (FORBIDDEN.contains(name)) {
+        boolean counts = name.equals("pubsub") && databases.has(Fix.SUBSCRIBER_COUNTS);
+        if (FORBIDDEN.contains(name) && !counts) {
             throw new RespError("ERR This Redis command is not allowed from script");
         } else if (isAnsweredHere(name)) {
             return answer(name, request);

@@ -3,6 +3,7 @@ package io.quorate.kv.resp.program.wire;
 import io.quorate.api.Bytes;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * A command as a client sent it: its name at index 0, then its arguments. An argument that is
@@ -11,6 +12,11 @@ import java.util.OptionalLong;
 public record Request(List<Bytes> parts) {
 
     private static final int QUOTED_BYTES_MAX = 128;
+
+    public static Request of(String name, Bytes... arguments) {
+        return new Request(
+                Stream.concat(Stream.of(Text.bytes(name)), Stream.of(arguments)).toList());
+    }
 
     public int size() {
         return parts.size();

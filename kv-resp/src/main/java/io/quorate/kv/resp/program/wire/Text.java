@@ -23,6 +23,11 @@ public final class Text {
         return Bytes.wrap(text.getBytes(ISO_8859_1));
     }
 
+    /** A number in decimal digits. */
+    public static Bytes bytes(long number) {
+        return bytes(Long.toString(number));
+    }
+
     /** Converts to a lower-case string, changing only ASCII letters. */
     public static String lowerCase(Bytes bytes) {
         byte[] letters = bytes.toByteArray();

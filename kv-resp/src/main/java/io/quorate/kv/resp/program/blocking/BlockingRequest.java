@@ -1,6 +1,7 @@
-package io.quorate.kv.resp.blocking;
+package io.quorate.kv.resp.program.blocking;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.util.List;
@@ -109,4 +110,18 @@ public interface BlockingRequest {
     default List<Request> undo(Bytes reply) {
         return List.of();
     }
+
+    /**
+     * Whether a {@link #retry} on a key that has elements may run before its client asks for it.
+     * Its reply must be small, and it must not lose elements if nobody collects it.
+     */
+    boolean mayRunAhead(Database db, Bytes key, Allowance allowance);
+
+    /** What {@link #takeBack} must know of a key before and after a {@link #retry}. */
+    default Bytes position(Database db, Bytes key) {
+        return Bytes.EMPTY;
+    }
+
+    /** Undoes, as far as possible, a {@link #retry} whose reply no client has got. */
+    void takeBack(Database db, Parcel parcel);
 }

@@ -1,4 +1,4 @@
-package io.quorate.kv.resp.blocking;
+package io.quorate.kv.resp.program.blocking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,10 @@
-package io.quorate.kv.resp.blocking;
+package io.quorate.kv.resp.program.blocking;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.data.Database;
+import io.quorate.kv.resp.program.stream.GroupDelivery;
 import io.quorate.kv.resp.program.stream.StreamRead;
+import io.quorate.kv.resp.program.wire.Replies;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
@@ -111,5 +114,29 @@ record StreamRequest(StreamRead read) implements BlockingRequest {
                                 replies.get(2).equals(STREAM_TYPE)
                                         ? "NOGROUP the consumer group this client was blocked on no longer exists"
                                         : "UNBLOCKED the stream key no longer exists")));
+    }
+
+    /**
+     * An entry that was read with NOACK would be lost if a later one is read before it goes back.
+     */
+    @Override
+    public boolean mayRunAhead(Database db, Bytes key, Allowance allowance) {
+        if (!read.needsAcknowledgement()) {
+            return false;
+        }
+        new GroupDelivery(db, key, read).preview(allowance::take);
+        return allowance.isLeft();
+    }
+
+    @Override
+    public Bytes position(Database db, Bytes key) {
+        return new GroupDelivery(db, key, read).position();
+    }
+
+    @Override
+    public void takeBack(Database db, Parcel parcel) {
+        new GroupDelivery(db, parcel.key(), read)
+                .rewind(parcel.before(), parcel.after())
+                .forEach(step -> db.all().execute(db.index(), step, false));
     }
 }

@@ -1,14 +1,12 @@
-package io.quorate.kv.resp.blocking;
+package io.quorate.kv.resp.program.wire;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.program.wire.Reply;
-import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** Reads RESP-encoded replies. */
-final class Replies {
+public final class Replies {
 
     private static final Set<Bytes> NIL =
             Set.of(
@@ -18,21 +16,21 @@ final class Replies {
 
     private Replies() {}
 
-    static boolean isNil(Bytes reply) {
+    public static boolean isNil(Bytes reply) {
         return reply.size() <= "*-1\r\n".length() && NIL.contains(reply);
     }
 
-    static boolean isError(Bytes reply) {
+    public static boolean isError(Bytes reply) {
         return reply.get(0) == '-';
     }
 
     /** The value of an integer reply. */
-    static long integer(Bytes reply) {
+    public static long integer(Bytes reply) {
         return Text.requireInteger(reply.slice(1, reply.size() - 2));
     }
 
     /** Flattens a reply of nested arrays into its strings and numbers, in order. */
-    static List<Bytes> leaves(Bytes reply) {
+    public static List<Bytes> leaves(Bytes reply) {
         List<Bytes> leaves = new ArrayList<>();
         int at = 0;
         while (at < reply.size()) {

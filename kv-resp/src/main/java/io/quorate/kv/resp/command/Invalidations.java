@@ -1,0 +1,63 @@
+package io.quorate.kv.resp.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.tracking.Tracker;
+import io.quorate.kv.resp.tracking.TrackingOptions;
+import java.util.List;
+
+/** Encodes the invalidations of one client, for its own connection or the one that it has named. */
+record Invalidations(Client client) implements Tracker.Recipient {
+
+    private static final String CHANNEL = "__redis__:invalidate";
+
+    @Override
+    public Bytes route(List<List<Bytes>> messages) {
+        long redirect = client.tracker().options().orElseThrow().redirect();
+        if (redirect == TrackingOptions.NO_REDIRECT) {
+            return client.isResp3() ? encode(messages, true) : Bytes.EMPTY;
+        }
+        Client target = client.server().client(redirect).orElse(null);
+        if (target == null) {
+            return client.isResp3()
+                    ? client.newReply()
+                            .push(2)
+                            .bulk("tracking-redir-broken")
+                            .integer(redirect)
+                            .bytes()
+                    : Bytes.EMPTY;
+        }
+        target.channel()
+                .eventLoop()
+                .execute(
+                        () -> {
+                            if (target.isResp3() || target.isSubscribed()) {
+                                target.subscriber().send(encode(messages, target.isResp3()));
+                            }
+                        });
+        return Bytes.EMPTY;
+    }
+
+    @Override
+    public void send(Bytes pushes) {
+        client.subscriber().send(pushes);
+    }
+
+    private static Bytes encode(List<List<Bytes>> messages, boolean resp3) {
+        Reply out = new Reply(resp3);
+        for (List<Bytes> keys : messages) {
+            if (resp3) {
+                out.push(2).bulk("invalidate");
+            } else {
+                out.push(3).bulk("message").bulk(CHANNEL);
+            }
+            if (keys.isEmpty()) {
+                out.nil();
+            } else {
+                out.array(keys.size());
+                keys.forEach(out::bulk);
+            }
+        }
+        return out.bytes();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * This front end's entry in the cluster's roster, which its subscribers and blocked clients belong
+ * to, and the removal of the entries of front ends that are gone. One event loop owns this state.
+ */
+@NullMarked
+package io.quorate.kv.resp.enrolment;
+
+import org.jspecify.annotations.NullMarked;

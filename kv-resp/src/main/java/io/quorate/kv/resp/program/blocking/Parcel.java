@@ -1,0 +1,11 @@
+package io.quorate.kv.resp.program.blocking;
+
+import io.quorate.api.Bytes;
+
+/**
+ * The reply to a blocked client, until its front end collects it.
+ *
+ * @param key the key that has served it
+ * @param before the {@link BlockingRequest#position} of that key before the request ran
+ */
+public record Parcel(Bytes reply, Bytes key, Bytes before, Bytes after) {}

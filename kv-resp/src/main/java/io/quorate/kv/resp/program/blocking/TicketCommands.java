@@ -1,0 +1,118 @@
+package io.quorate.kv.resp.program.blocking;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.data.DataCommand;
+import io.quorate.kv.resp.program.data.Database;
+import io.quorate.kv.resp.program.wire.Replies;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The commands with which a front end keeps the {@link Ticket}s of its blocked clients. Each begins
+ * with {@code CLIENT verb enrolment number}.
+ */
+public final class TicketCommands {
+
+    private TicketCommands() {}
+
+    public static List<DataCommand> all() {
+        return List.of(
+                DataCommand.write("client|block", -5, TicketCommands::block),
+                DataCommand.write("client|resume", -5, TicketCommands::block),
+                DataCommand.write("client|withdraw", 4, TicketCommands::withdraw),
+                DataCommand.write("client|abandon", 4, TicketCommands::abandon));
+    }
+
+    private static Bytes idOf(Handover handover, Request request) {
+        return Ticket.idOf(handover.roster().require(request), request.integer(3));
+    }
+
+    /**
+     * BLOCK and RESUME answer the blocking request that follows the number, from its parcel or by
+     * running it. If that finds nothing, they answer nil, and the ticket is in its lines. RESUME is
+     * for a client that has waited already, and so is not disturbed by a key of another type.
+     */
+    private static void block(Database db, Request request, Reply reply) {
+        Handover handover = new Handover(db.all());
+        Bytes id = idOf(handover, request);
+        Optional<Ticket> stored = handover.find(id);
+        Ticket ticket =
+                stored.orElseGet(
+                        () ->
+                                new Ticket(
+                                        id,
+                                        db.index(),
+                                        reply.isResp3(),
+                                        blockingRequest(db, request),
+                                        null));
+        Optional<Bytes> answer =
+                Optional.ofNullable(ticket.parcel())
+                        .map(Parcel::reply)
+                        .or(
+                                () ->
+                                        request.word(1).equals("block")
+                                                ? run(db, ticket)
+                                                : retry(handover, ticket));
+        if (answer.isPresent()) {
+            stored.ifPresent(handover::remove);
+        } else if (stored.isEmpty()) {
+            handover.add(ticket);
+        }
+        answer.ifPresentOrElse(reply::raw, reply::nil);
+    }
+
+    private static BlockingRequest blockingRequest(Database db, Request request) {
+        Request inner = new Request(request.from(4));
+        return Optional.of(inner)
+                .filter(
+                        named ->
+                                BlockingRequest.COMMANDS.contains(
+                                        db.all().commands().of(named).name()))
+                .flatMap(BlockingRequest::of)
+                .filter(parsed -> parsed.competition().isPresent())
+                .orElseThrow(RespError::syntax);
+    }
+
+    private static Optional<Bytes> run(Database db, Ticket ticket) {
+        return Optional.of(
+                        db.all()
+                                .execute(
+                                        ticket.database(),
+                                        ticket.request().request(),
+                                        ticket.resp3())
+                                .bytes())
+                .filter(reply -> !Replies.isNil(reply));
+    }
+
+    private static Optional<Bytes> retry(Handover handover, Ticket ticket) {
+        for (Bytes key : ticket.keys()) {
+            Optional<Bytes> reply = handover.retry(ticket, key);
+            if (reply.isPresent()) {
+                return reply;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** WITHDRAW deletes a ticket and answers nil, unless it has a parcel. */
+    private static void withdraw(Database db, Request request, Reply reply) {
+        Handover handover = new Handover(db.all());
+        Optional<Ticket> stored = handover.find(idOf(handover, request));
+        if (stored.map(Ticket::parcel).isPresent()) {
+            reply.ok();
+        } else {
+            stored.ifPresent(handover::remove);
+            reply.nil();
+        }
+    }
+
+    /** ABANDON deletes a ticket, and takes back its parcel. */
+    private static void abandon(Database db, Request request, Reply reply) {
+        Handover handover = new Handover(db.all());
+        handover.find(idOf(handover, request)).ifPresent(handover::abandon);
+        reply.nil();
+    }
+}

@@ -1,0 +1,172 @@
+package io.quorate.kv.resp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.kv.resp.TestFrontEnd.Peer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A push at one node serves the clients that are blocked at another, before any later command. */
+class HandoverTest {
+
+    private final TestFrontEnd leader = new TestFrontEnd();
+    private final TestFrontEnd follower = leader.addNode(2);
+    private final Peer producer = leader.connect();
+    private final Peer worker = follower.connect();
+
+    private static Peer block(TestFrontEnd frontEnd, String request) {
+        Peer peer = frontEnd.connect();
+        assertThat(peer.ask(request)).isEmpty();
+        return peer;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "blpop k 0, rpush k x;lpop k, :1 $-1",
+        "brpop other k 0, rpush k x;rpush k y;llen k, :1 :1 :1",
+        "blmpop 0 1 k left count 2, rpush k x y z;lrange k 0 -1, :3 *1 $1 z",
+        "bzpopmax k 0, zadd k 1 x;zpopmin k, :1 *0",
+        "blpop k 0, multi;rpush k x;llen k;exec;llen k, +OK +QUEUED +QUEUED *2 :1 :1 :0",
+        "blpop k 0, eval redis.call(ARGV[1]|ARGV[2]|1) 0 rpush k;llen k, $-1 :0",
+        "blpop k 0, select 1;rpush k x;swapdb 0 1;select 0;llen k, +OK :1 +OK +OK :0",
+        "xreadgroup group g c block 0 streams s >, xadd s 1 f v;xreadgroup group g d streams s >, $3 1-0 *-1"
+    })
+    void aLaterCommandFindsNothing(String request, String commands, String replies) {
+        producer.ask("xgroup create s g $ mkstream");
+        worker.ask(request);
+
+        assertThat(producer.ask(commands.replace('|', ',').split(";", -1))).isEqualTo(replies);
+        assertThat(worker.replies()).startsWith("*").isNotEqualTo("*-1");
+    }
+
+    @Test
+    void movesRunInAChainAndFailAWatch() {
+        Peer watcher = leader.connect();
+        Peer last = block(leader, "blmove b c left right 0");
+        worker.ask("blmove a b right left 0");
+        watcher.ask("watch c", "multi", "llen c");
+
+        assertThat(producer.ask("rpush a x", "exists a b", "lrange c 0 -1"))
+                .isEqualTo(":1 :0 *1 $1 x");
+        assertThat(watcher.ask("exec")).isEqualTo("*-1");
+        assertThat(List.of(worker.replies(), last.replies())).containsOnly("$1 x");
+    }
+
+    @Test
+    void theClientsOfAllNodesAreServedInTheOrderOfTheirArrival() {
+        List<Peer> peers =
+                Stream.of(follower, leader, leader, follower)
+                        .map(at -> block(at, "blpop k 0"))
+                        .toList();
+        peers.get(1).channel.close();
+
+        producer.ask("rpush k 1 2 3");
+
+        assertThat(peers)
+                .map(Peer::replies)
+                .containsExactly("*2 $1 k $1 1", "", "*2 $1 k $1 2", "*2 $1 k $1 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "blpop k 0, rpush k x y z, lrange k 0 -1",
+        "blmpop 0 1 k right count 2, rpush k x y z, lrange k 0 -1",
+        "blmove k d left right 0, rpush k x y z, lrange k 0 -1",
+        "bzpopmin k 0, zadd k 1 x 2 y, zrange k 0 -1 withscores",
+        "xreadgroup group g c block 0 streams s >, xadd s 1 f v, xreadgroup group g d streams s >",
+        "xreadgroup group g c noack block 0 streams s >, xadd s 1 f v, xreadgroup group g d streams s >"
+    })
+    void whatADeadNodeWasHandedGoesBack(String request, String fill, String read) {
+        Peer elsewhere = leader.connect();
+        elsewhere.ask("select 1", "xgroup create s g $ mkstream", fill);
+        producer.ask("xgroup create s g $ mkstream");
+        worker.ask(request);
+        block(follower, request);
+        producer.ask(fill);
+
+        leader.loseOtherNodes();
+
+        assertThat(producer.ask(read, "exists d")).isEqualTo(elsewhere.ask(read, "exists d"));
+    }
+
+    @Test
+    void aNodeThatWasTakenForDeadGetsNoElementTwiceAndWaitsOn() {
+        worker.ask("blpop k 0");
+        Peer other = block(leader, "blpop k 0");
+        producer.ask("rpush k x");
+
+        leader.loseOtherNodes();
+
+        assertThat(other.replies()).isEqualTo("*2 $1 k $1 x");
+        assertThat(worker.replies()).isEmpty();
+        assertThat(producer.ask("rpush k y", "llen k")).isEqualTo(":1 :0");
+        assertThat(worker.replies()).isEqualTo("*2 $1 k $1 y");
+    }
+
+    @Test
+    void aClientThatHasTimedOutTakesNothing() {
+        worker.ask("blpop k 0.01");
+        follower.passMillis(20);
+
+        assertThat(worker.replies()).isEqualTo("*-1");
+        assertThat(producer.ask("rpush k x", "llen k")).isEqualTo(":1 :1");
+    }
+
+    @Test
+    void anIdleWorkerComesFirstForAPushAtItsOwnNode() {
+        for (int i = 0; i < 4; i++) {
+            follower.passMillis(20);
+            worker.ask("blpop k 0.01");
+        }
+
+        assertThat(follower.connect().ask("rpush k x", "lpop k")).isEqualTo(":1 $-1");
+        assertThat(worker.replies()).isEqualTo("*2 $1 k $1 x");
+    }
+
+    @Test
+    void aTimeoutDoesNotWaitLongForAClusterThatIsSilent() {
+        worker.ask("blpop k 0.01");
+        follower.node.otherwise = run -> new CompletableFuture<>();
+        follower.passMillis(1_100);
+
+        assertThat(worker.replies()).isEqualTo("*-1");
+    }
+
+    @Test
+    void largeElementsAreLeftToTheirClientsOwnPops() {
+        worker.ask("blpop k 0");
+        Peer next = block(follower, "blpop k 0");
+        new ProgramClient(leader.node).ask("rpush", "k", "x".repeat(1 << 20), "y");
+
+        assertThat(producer.ask("llen k")).isEqualTo(":2");
+        assertThat(worker.replies()).hasSizeGreaterThan(1 << 20);
+        assertThat(next.replies()).isEqualTo("*2 $1 k $1 y");
+    }
+
+    @Test
+    void neitherClientsNorScriptsCanUseTheCommandsOfFrontEnds() {
+        assertThat(producer.ask("client enrol 2")).startsWith("-ERR unknown subcommand");
+        assertThat(producer.ask("eval \"redis.call('client','enrol',2)\" 0"))
+                .contains("not allowed");
+    }
+
+    @Test
+    void aReplyBeyondThatOfACallReachesItsClient() {
+        worker.ask("blmpop 0 1 k left count 10");
+        IntStream.range(0, 10)
+                .forEach(
+                        i ->
+                                new ProgramClient(leader.node)
+                                        .ask("rpush", "other", "x".repeat(1_000_000)));
+
+        assertThat(producer.ask("rename other k")).isEqualTo("+OK");
+        follower.passMillis(50);
+
+        assertThat(worker.replies()).startsWith("*2 $1 k *10 ").hasSizeGreaterThan(10_000_000);
+    }
+}
