@@ -177,6 +177,6 @@ class LongStringsTest {
                         "for i = 5001, 5000 + ARGV[1] do redis.call(" + command + ") end",
                         0,
                         count);
-        assertThat(steps / count * 1_000_000).isLessThan(2 * CallLimits.DEFAULT.stepsMax());
+        assertThat(steps / count * 1_000_000).isLessThan(CallLimits.DEFAULT.stepsMax());
     }
 }
