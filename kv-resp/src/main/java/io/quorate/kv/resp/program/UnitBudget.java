@@ -18,8 +18,8 @@ public final class UnitBudget implements Budget {
      */
     private static final int CHANGE_STEPS = 8 * KEY_STEPS;
 
-/** That cost where the cache is bounded, so that the context soon charges for the write too. */
-private static final int BOUNDED_CHANGE_STEPS = 2 * KEY_STEPS;
+    /** That cost where the cache is bounded, so that the context soon charges for the write too. */
+    private static final int BOUNDED_CHANGE_STEPS = 2 * KEY_STEPS;
 
     /**
      * A call of the program starts no further {@link Unit} (a command or a transaction) once it has

@@ -200,8 +200,11 @@ public final class Databases {
      * calls this between its commands, since it can access far more keys than its request names.
      */
     public void trimCaches() {
-        if (context.work().steps() - trimmedAtStep > TRIM_STEPS) { tables.values().forEach(CachedTable::writeBack);
-if (!has(Fix.CACHED_KEYS)) { pages.writeBack(); }
+        if (context.work().steps() - trimmedAtStep > TRIM_STEPS) {
+            tables.values().forEach(CachedTable::writeBack);
+            if (!has(Fix.CACHED_KEYS)) {
+                pages.writeBack();
+            }
             tables.clear();
             Arrays.fill(opened, null);
             trimmedAtStep = context.work().steps();
