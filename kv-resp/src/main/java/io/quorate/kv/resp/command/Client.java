@@ -115,7 +115,7 @@ public final class Client {
             replies = Replies.ON;
         }
         Job job = start(request);
-        if (!transaction.isOpen() && !lastCommand.equals("client|caching")) {
+        if (!transaction.isOpen() && !lastCommand.startsWith("client|")) {
             tracker().setCachingCommand(false);
         }
         if (!skips && replies == Replies.ON) {

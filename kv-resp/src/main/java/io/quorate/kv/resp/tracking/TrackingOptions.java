@@ -71,7 +71,7 @@ public record TrackingOptions(
         if (mode == Mode.BCAST && prefixes.isEmpty()) {
             all.add(Bytes.EMPTY);
         }
-        prefixes.forEach(prefix -> add(prefix, all));
+        prefixes.forEach(prefix -> add(prefix, all, prefixes));
         return new TrackingOptions(mode, all, flags.contains("noloop"), redirect);
     }
 
@@ -87,7 +87,7 @@ public record TrackingOptions(
         require(
                 !isBroadcast || !(optsIn || optsOut),
                 "OPTIN and OPTOUT are not compatible with BCAST");
-        require(!optsIn || !optsOut, "You can't use both OPTIN and OPTOUT");
+        require(!optsIn || !optsOut, "You can't specify both OPTIN mode and OPTOUT mode");
         require(
                 !earlier.equals(Optional.of(optsIn ? Mode.OPTOUT : Mode.OPTIN))
                         || !(optsIn || optsOut),
@@ -99,15 +99,13 @@ public record TrackingOptions(
     }
 
     /** Of sorted prefixes that do not overlap, only the neighbours can overlap with a new one. */
-    private static void add(Bytes prefix, NavigableSet<Bytes> all) {
+private static void add(Bytes prefix, NavigableSet<Bytes> all, List<Bytes> provided) {
         for (Bytes other : Arrays.asList(all.floor(prefix), all.ceiling(prefix))) {
             if (other != null && (prefix.startsWith(other) || other.startsWith(prefix))) {
-                throw new RespError(
-                        "ERR Prefix '"
-                                + Text.of(prefix)
-                                + "' overlaps with an existing prefix '"
-                                + Text.of(other)
-                                + "'. Prefixes for a single client must not overlap.");
+                String clash = provided.indexOf(other) >= 0 && provided.indexOf(other) < provided.lastIndexOf(prefix)
+                   ? Text.of(other) + "' overlaps with another provided prefix '" + Text.of(prefix)
+                   : Text.of(prefix) + "' overlaps with an existing prefix '" + Text.of(other);
+                throw new RespError("ERR Prefix '" + clash + "'. Prefixes for a single client must not overlap.");
             }
         }
         all.add(prefix);
