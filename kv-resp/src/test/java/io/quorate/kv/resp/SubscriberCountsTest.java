@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.resp.TestFrontEnd.Peer;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -125,5 +126,17 @@ class SubscriberCountsTest {
 
         assertThat(publisher.ask("pubsub channels")).startsWith("*3001 ");
         assertThat(follower.node.programCalls - calls).isLessThan(10);
+    }
+
+    @Test
+    void aBackupBringsNeitherSubscribersNorBlockedClients() throws IOException {
+        subscriber.ask("subscribe a");
+        follower.connect().ask("blpop k 0");
+
+        ProgramClient restored = new ProgramClient(Backups.restoredAfter(leader.node, 1));
+
+        assertThat(restored.ask("publish", "a", 1)).isEqualTo(":0");
+        restored.ask("rpush", "k", "x");
+        assertThat(restored.ask("llen", "k")).isEqualTo(":1");
     }
 }

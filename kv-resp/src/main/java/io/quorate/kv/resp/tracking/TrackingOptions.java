@@ -99,13 +99,22 @@ public record TrackingOptions(
     }
 
     /** Of sorted prefixes that do not overlap, only the neighbours can overlap with a new one. */
-private static void add(Bytes prefix, NavigableSet<Bytes> all, List<Bytes> provided) {
+    private static void add(Bytes prefix, NavigableSet<Bytes> all, List<Bytes> provided) {
         for (Bytes other : Arrays.asList(all.floor(prefix), all.ceiling(prefix))) {
             if (other != null && (prefix.startsWith(other) || other.startsWith(prefix))) {
-                String clash = provided.indexOf(other) >= 0 && provided.indexOf(other) < provided.lastIndexOf(prefix)
-                   ? Text.of(other) + "' overlaps with another provided prefix '" + Text.of(prefix)
-                   : Text.of(prefix) + "' overlaps with an existing prefix '" + Text.of(other);
-                throw new RespError("ERR Prefix '" + clash + "'. Prefixes for a single client must not overlap.");
+                String clash =
+                        provided.indexOf(other) >= 0
+                                        && provided.indexOf(other) < provided.lastIndexOf(prefix)
+                                ? Text.of(other)
+                                        + "' overlaps with another provided prefix '"
+                                        + Text.of(prefix)
+                                : Text.of(prefix)
+                                        + "' overlaps with an existing prefix '"
+                                        + Text.of(other);
+                throw new RespError(
+                        "ERR Prefix '"
+                                + clash
+                                + "'. Prefixes for a single client must not overlap.");
             }
         }
         all.add(prefix);

@@ -2,19 +2,12 @@ package io.quorate.kv.resp.program.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.StateSnapshot;
-import io.quorate.kv.KvCommand;
-import io.quorate.kv.KvLimits;
-import io.quorate.kv.PositionedCommand;
+import io.quorate.kv.resp.Backups;
 import io.quorate.kv.resp.FakeNode;
 import io.quorate.kv.resp.ProgramClient;
-import io.quorate.kv.state.RestoredState;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,24 +17,8 @@ class RestoredStreamsTest {
 
     private final ProgramClient old = new ProgramClient(new FakeNode());
 
-    /** Restores the present state some seconds later, but leaves the clock of XADD as it is. */
     private ProgramClient restoredAfter(int seconds) throws IOException {
-        ByteArrayOutputStream backup = new ByteArrayOutputStream();
-        long position = old.node.store.appliedPosition();
-        try (StateSnapshot state = old.node.store.view()) {
-            state.writeTo(backup);
-        }
-        ByteArrayOutputStream restored = new ByteArrayOutputStream();
-        RestoredState.write(position, new ByteArrayInputStream(backup.toByteArray()), restored);
-        FakeNode node = new FakeNode();
-        node.store.restore(position, new ByteArrayInputStream(restored.toByteArray()));
-        KvCommand resume =
-                new KvCommand(
-                        RestoredState.resume(node.nowMillis + 1_000L * seconds, KvLimits.DEFAULT),
-                        Optional.empty(),
-                        node.nowMillis);
-        node.store.apply(List.of(new PositionedCommand(position + 1, resume)));
-        return new ProgramClient(node);
+        return new ProgramClient(Backups.restoredAfter(old.node, seconds));
     }
 
     @ParameterizedTest
