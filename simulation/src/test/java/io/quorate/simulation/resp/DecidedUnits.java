@@ -21,9 +21,9 @@ import java.util.Optional;
 final class DecidedUnits {
     static final Unit.Step KEY_EVENTS = step(0, "config set notify-keyspace-events Eg$lshztx");
 
-    /** The end of a transaction whose reply is too large, so that none of it may happen. */
+    /** The end of a transaction that needs too much memory, so that none of it may happen. */
     static final List<Unit.Step> EXCESS =
-            List.of(step(0, "setrange huge 999999 x"), step(0, "mget" + " huge".repeat(9)));
+            List.of(step(0, "set undone x"), step(0, "eval string.rep('x',15e8) 0"));
 
     /** A key that clients read outside the log. */
     static final String REGISTER = "register";
