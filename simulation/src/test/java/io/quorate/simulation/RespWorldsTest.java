@@ -128,10 +128,8 @@ class RespWorldsTest {
                             .was(
                                     "ticket.request().takeBack(databases.get(ticket.database()), parcel);")
                             .is(""),
-                    in(
-                                    RESP + "subscriber/SubscriberCounts",
-                                    "subscribers do not count again after their node was dropped")
-                            .was("tally(name).stored = 0;")
+                    in(RESP + "subscriber/Subscriptions", "a subscriber that has left still counts")
+                            .was("node.counts().add(kind, name, -1);")
                             .is(""),
                     in(RESP + "tracking/TrackingTable", "a change leaves a cached key valid")
                             .was("invalidateReaders(key, moment, changed.writer());")
