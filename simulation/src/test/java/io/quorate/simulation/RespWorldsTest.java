@@ -78,9 +78,8 @@ class RespWorldsTest {
                             .was("return type == Type.LIST ||")
                             .is("return"),
                     in(RESP + "program/string/StringCommands", "GETDEL keeps the key")
-                            .was(
-                                    "reply.bulk(db.value(request.get(1))); db.deleteAndAnnounce(request.get(1));")
-                            .is("reply.bulk(db.value(request.get(1)));"),
+                            .was("writeTo(reply); db.deleteAndAnnounce(request.get(1));")
+                            .is("writeTo(reply);"),
                     in(RESP + "program/hash/Hash", "a hash without fields keeps its key")
                             .was("if (existed && tree.size() == 1) {")
                             .is("if (existed && tree.size() == 0) {"),
