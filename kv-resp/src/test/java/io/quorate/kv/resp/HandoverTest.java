@@ -124,7 +124,13 @@ class HandoverTest {
             worker.ask("blpop k 0.01");
         }
 
-        assertThat(follower.connect().ask("rpush k x", "lpop k")).isEqualTo(":1 $-1");
+        int calls = follower.node.programCalls;
+
+        assertThat(follower.connect().ask("rpush k x" + "\r\nlpop k".repeat(50)))
+                .isEqualTo(":1" + " $-1".repeat(50));
+        assertThat(follower.node.programCalls - calls)
+                .as("the pipeline stays one batch")
+                .isLessThan(5);
         assertThat(worker.replies()).isEqualTo("*2 $1 k $1 x");
     }
 

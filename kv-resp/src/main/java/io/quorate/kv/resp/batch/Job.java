@@ -12,6 +12,7 @@ import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,6 +40,7 @@ public final class Job {
     private boolean brief;
     private @Nullable Runnable onTurn;
     private @Nullable Supplier<@Nullable Bytes> poll;
+    private @Nullable CompletableFuture<?> awaited;
     private @Nullable Job predecessor;
     private @Nullable Supplier<Bytes> trailer;
     private @Nullable Consumer<Bytes> onClosingReply;
@@ -101,6 +103,13 @@ public final class Job {
         job.deferred = true;
         job.poll = poll;
         return job.brief();
+    }
+
+    /** Makes this job, and so the later ones, wait for an event. The caller must then advance. */
+    public Job after(CompletableFuture<?> event) {
+        Job wait = polling(() -> event.isDone() ? Bytes.EMPTY : null);
+        wait.awaited = event;
+        return after(wait);
     }
 
     /** Makes another job join the pipeline just before this one. */
@@ -262,8 +271,9 @@ public final class Job {
         return barrier;
     }
 
+    /** A wait that has ended does not divide the batch of the jobs around it. */
     boolean isDeferred() {
-        return deferred;
+        return deferred && (awaited == null || !awaited.isDone());
     }
 
     boolean isBrief() {

@@ -285,7 +285,7 @@ public final class Client {
             return job;
         }
         advanceAfter(settled);
-        return job.after(Job.polling(() -> settled.isDone() ? Bytes.EMPTY : null));
+        return job.after(settled);
     }
 
     /** Lets the pipeline go on once something has happened that a {@link Job#polling} waits for. */
