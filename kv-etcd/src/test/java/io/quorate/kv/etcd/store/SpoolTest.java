@@ -70,6 +70,7 @@ class SpoolTest {
         spool.close();
     }
 
+    // The parser of a message creates messages of the same type.
     @SuppressWarnings("unchecked")
     private static <M extends Message> M whole(M message, SpooledReply spooled) {
         try (spooled) {
