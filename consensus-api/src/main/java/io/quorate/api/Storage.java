@@ -57,9 +57,9 @@ public interface Storage extends AutoCloseable {
     void putNote(int group, Bytes note);
 
     /**
-     * Whether the last attempt to allocate space for more records has failed. Unlike the free space
-     * that a file system reports, this also shows an exhausted quota. If it returns true, another
-     * attempt starts in the background. Never blocks.
+     * Whether the last attempt to allocate space for more records has failed, or that space is
+     * about to run out. Unlike the free space that a file system reports, this also shows an
+     * exhausted quota. If it returns true, another attempt starts in the background. Never blocks.
      */
     default boolean lacksSpace() {
         return false;

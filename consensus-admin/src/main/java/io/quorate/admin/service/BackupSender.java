@@ -17,7 +17,7 @@ public record BackupSender(BackupTaker taker, BackupRequest request)
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupSender.class);
 
-    /** The most backups at a time; each holds a thread and a file. */
+    /** The most backups at a time; each holds a thread, and a file or a view of the state. */
     private static final int BACKUPS_MAX = 2;
 
     /** A limit for the backups of one node. */
@@ -34,7 +34,7 @@ public record BackupSender(BackupTaker taker, BackupRequest request)
                             .build());
             OutputStream out =
                     stream.chunks(chunk -> BackupPart.newBuilder().setState(chunk).build());
-            source.bytes().transferTo(out);
+            source.state().writeTo(out);
             out.flush();
             stream.send(
                     BackupPart.newBuilder()

@@ -2,6 +2,7 @@ package io.quorate.runtime.backup;
 
 import io.quorate.api.StateSnapshot;
 import java.io.BufferedOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -18,9 +20,10 @@ import java.util.zip.CheckedOutputStream;
  * Internal: a backup that is ready to be sent or saved.
  *
  * @param crc32c the checksum of the state
- * @param bytes the state
+ * @param state writes the state, once
+ * @param resource is closed with this
  */
-public record BackupSource(BackupInfo info, int crc32c, InputStream bytes)
+public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable resource)
         implements AutoCloseable {
 
     /** Writes a state, and returns its position. */
@@ -57,7 +60,7 @@ public record BackupSource(BackupInfo info, int crc32c, InputStream bytes)
                                     space.limit(Channels.newOutputStream(file)), crc));
             long position = state.writeTo(out);
             out.flush();
-            return new BackupSource(
+            return ofStream(
                     BackupInfo.of(origin, engine, position, file.size()),
                     (int) crc.getValue(),
                     Channels.newInputStream(file.position(0)));
@@ -67,12 +70,59 @@ public record BackupSource(BackupInfo info, int crc32c, InputStream bytes)
         }
     }
 
+    /**
+     * As {@link #copy}, without disk space: the state is read once for its size, and again when it
+     * is written. The result takes over closing it.
+     */
+    static BackupSource measure(BackupOrigin origin, String engine, StateSnapshot state)
+            throws IOException {
+        CRC32C crc = new CRC32C();
+        AtomicLong size = new AtomicLong();
+        OutputStream measuring =
+                new BufferedOutputStream(
+                        new OutputStream() {
+                            @Override
+                            public void write(int one) {
+                                write(new byte[] {(byte) one}, 0, 1);
+                            }
+
+                            @Override
+                            public void write(byte[] chunk, int offset, int length) {
+                                crc.update(chunk, offset, length);
+                                size.addAndGet(length);
+                            }
+                        });
+        try {
+            state.writeTo(measuring);
+            measuring.flush();
+        } catch (IOException | RuntimeException e) {
+            state.close();
+            throw e;
+        }
+        return new BackupSource(
+                BackupInfo.of(origin, engine, state.position(), size.get()),
+                (int) crc.getValue(),
+                Content.of(state),
+                state::close);
+    }
+
+    private static BackupSource ofStream(BackupInfo info, int crc32c, InputStream bytes) {
+        return new BackupSource(
+                info,
+                crc32c,
+                out -> {
+                    bytes.transferTo(out);
+                    return info.position();
+                },
+                bytes);
+    }
+
     /** Opens a state that is in a file already. */
     public static BackupSource ofFile(BackupOrigin origin, String engine, long position, Path file)
             throws IOException {
         CRC32C crc = new CRC32C();
         long size = Files.copy(file, new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
-        return new BackupSource(
+        return ofStream(
                 BackupInfo.of(origin, engine, position, size),
                 (int) crc.getValue(),
                 Files.newInputStream(file));
@@ -80,6 +130,6 @@ public record BackupSource(BackupInfo info, int crc32c, InputStream bytes)
 
     @Override
     public void close() throws IOException {
-        bytes.close();
+        resource.close();
     }
 }

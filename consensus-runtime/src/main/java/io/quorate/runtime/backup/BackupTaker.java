@@ -1,11 +1,13 @@
 package io.quorate.runtime.backup;
 
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.Shortage;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.support.DaemonThreads;
@@ -38,14 +40,14 @@ public final class BackupTaker {
 
     private final BackupOrigin origin;
     private final Path folder;
-    private final SwitchableEngine engine;
+    private final ConsensusEngine engine;
     private final Supplier<CompletionStage<Long>> read;
     private final Capture capture;
 
     private BackupTaker(
             BackupOrigin origin,
             Path folder,
-            SwitchableEngine engine,
+            ConsensusEngine engine,
             Supplier<CompletionStage<Long>> read,
             Capture capture) {
         this.origin = origin;
@@ -64,7 +66,7 @@ public final class BackupTaker {
     public static BackupTaker ofServer(
             BackupOrigin origin,
             Path folder,
-            SwitchableEngine engine,
+            ConsensusEngine engine,
             Supplier<CompletionStage<Long>> read,
             Supplier<StateSnapshot> view) {
         return new BackupTaker(origin, folder, engine, read, position -> view.get());
@@ -97,7 +99,9 @@ public final class BackupTaker {
     }
 
     /**
-     * Takes a backup, and blocks until it is in a temporary file. The caller closes it.
+     * Takes a backup, and blocks until its size is known. The caller closes it. A temporary file
+     * holds it, so that a slow receiver does not keep the state pinned. If that file does not fit,
+     * the server reads its state twice instead.
      *
      * @param local whether to take this replica's present state, which needs no leader. Otherwise
      *     the backup has every write that was acknowledged before this call
@@ -149,6 +153,19 @@ public final class BackupTaker {
     private BackupSource take(boolean local, Path scratch)
             throws IOException, InterruptedException {
         long position = local ? engine.status().applied() : awaitAcknowledged();
+        try {
+            return copy(position, scratch);
+        } catch (IOException e) {
+            if (origin.isApplication()
+                    || !(e instanceof SpareSpace.ExhaustedException || Shortage.isDiskFull(e))) {
+                throw e;
+            }
+            return BackupSource.measure(origin, engine.name(), capture.including(position));
+        }
+    }
+
+    private BackupSource copy(long position, Path scratch)
+            throws IOException, InterruptedException {
         try (StateSnapshot state = capture.including(position)) {
             if (state.position() == 0) {
                 throw nothingToSave();
@@ -170,7 +187,10 @@ public final class BackupTaker {
             try {
                 return await(read.get());
             } catch (ConsensusException e) {
-                if (engine.step() == ChangeStep.NONE || System.nanoTime() - begun > LEADER_NANOS) {
+                boolean isChanging =
+                        engine instanceof SwitchableEngine switchable
+                                && switchable.step() != ChangeStep.NONE;
+                if (!isChanging || System.nanoTime() - begun > LEADER_NANOS) {
                     throw e;
                 }
                 Thread.sleep(PAUSE_MILLIS);

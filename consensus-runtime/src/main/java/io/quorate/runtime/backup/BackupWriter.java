@@ -1,8 +1,10 @@
 package io.quorate.runtime.backup;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.DigestOutputStream;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /** Internal: writes a file in the {@link BackupFormat}. */
@@ -38,11 +40,20 @@ public final class BackupWriter {
     /** Writes and publishes a whole backup. */
     public static BackupInfo save(BackupSource source, StagedFile file) throws IOException {
         BackupWriter writer = new BackupWriter(file, source.info());
-        byte[] chunk = source.bytes().readNBytes(BackupFile.CHUNK_BYTES);
-        while (chunk.length > 0) {
-            writer.write(chunk);
-            chunk = source.bytes().readNBytes(BackupFile.CHUNK_BYTES);
-        }
+        source.state()
+                .writeTo(
+                        new OutputStream() {
+                            @Override
+                            public void write(int one) throws IOException {
+                                writer.write(new byte[] {(byte) one});
+                            }
+
+                            @Override
+                            public void write(byte[] chunk, int offset, int length)
+                                    throws IOException {
+                                writer.write(Arrays.copyOfRange(chunk, offset, offset + length));
+                            }
+                        });
         return writer.finish(source.crc32c());
     }
 

@@ -19,6 +19,15 @@ final class SpareSpace {
      */
     private static final long STEP_BYTES = 1L << 20;
 
+    /** A write would take more than the spare space. */
+    static final class ExhaustedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        ExhaustedException(Path folder) {
+            super(folder + " has no space to spare: free some, or use another node");
+        }
+    }
+
     private final Path folder;
     private final LongSupplier bytes;
 
@@ -58,8 +67,7 @@ final class SpareSpace {
                     allowed = Math.min(bytes.getAsLong(), length + STEP_BYTES);
                 }
                 if (length > allowed) {
-                    throw new IOException(
-                            folder + " has no space to spare: free some, or use another node");
+                    throw new ExhaustedException(folder);
                 }
                 allowed -= length;
                 out.write(chunk, offset, length);

@@ -82,7 +82,7 @@ final class CheckpointWriter implements AutoCloseable {
             }
         }
         long needed = changed.stream().mapToLong(original -> original.part().size()).sum();
-        if (needed > disk.spareBytes()) {
+        if (needed > store.room().bytes()) {
             // Fall back to a streamed snapshot. It may still fit, because the checkpoint's files
             // may consist mostly of deleted data.
             close();

@@ -76,6 +76,7 @@ final class FileDraft implements SnapshotStore.Draft {
         file.sync();
         store.publish(name, info, Optional.ofNullable(index));
         over = true;
+        store.room().ownSnapshotEnds();
         out.end();
         file.close();
         writer.close();
@@ -88,6 +89,7 @@ final class FileDraft implements SnapshotStore.Draft {
             return;
         }
         over = true;
+        store.room().ownSnapshotEnds();
         out.end();
         try (writer) {
             file.close();

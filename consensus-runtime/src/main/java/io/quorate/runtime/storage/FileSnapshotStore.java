@@ -34,6 +34,7 @@ final class FileSnapshotStore implements SnapshotStore {
     private final int group;
     private final Redundancy redundancy;
     private final CheckpointFiles files;
+    private final SnapshotRoom room;
     private final List<String> leftovers = new ArrayList<>();
 
     /** The names of the checkpoint files that were on disk when this store was opened. */
@@ -42,6 +43,12 @@ final class FileSnapshotStore implements SnapshotStore {
     private @Nullable PublishedSnapshot current;
     private @Nullable IncomingSnapshot reception;
     private volatile @Nullable SnapshotExport export;
+
+    /**
+     * While this node writes a snapshot of its own, half of the space that was free at the start.
+     */
+    private volatile long keptBytes = Long.MAX_VALUE;
+
     private long lastNumber;
     private volatile boolean isDamaged;
     private boolean closed;
@@ -49,6 +56,7 @@ final class FileSnapshotStore implements SnapshotStore {
     private FileSnapshotStore(Disk disk, int group, Redundancy redundancy) {
         this.redundancy = redundancy;
         this.disk = disk;
+        this.room = new SnapshotRoom(disk);
         this.group = group;
         this.files = new CheckpointFiles(disk, group);
     }
@@ -261,6 +269,7 @@ final class FileSnapshotStore implements SnapshotStore {
             disk.remove(name);
             throw e;
         }
+        room.ownSnapshotBegins();
         return new FileDraft(this, name, file, position, header);
     }
 
@@ -352,18 +361,8 @@ final class FileSnapshotStore implements SnapshotStore {
         return ++lastNumber;
     }
 
-    /** Throws if writing {@code bytes} more would use space reserved for the log and the state. */
-    void requireSpace(long bytes) throws IOException {
-        long spare = disk.spareBytes();
-        if (bytes > spare) {
-            throw new DiskFullException(
-                    disk.description()
-                            + " has space for "
-                            + spare
-                            + " bytes of snapshots, and "
-                            + bytes
-                            + " are to come");
-        }
+    SnapshotRoom room() {
+        return room;
     }
 
     void remove(String name) throws IOException {

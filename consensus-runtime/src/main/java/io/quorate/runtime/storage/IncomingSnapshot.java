@@ -51,7 +51,7 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
         try {
             // Require twice the snapshot's size: the state machine restores its own copy while this
             // file still exists.
-            store.requireSpace(2 * info.size() - file.size());
+            store.room().require(2 * info.size() - file.size());
             Optional<IncomingSnapshot> resumed = resume(store, name, file, info);
             if (resumed.isPresent()) {
                 return resumed.get();

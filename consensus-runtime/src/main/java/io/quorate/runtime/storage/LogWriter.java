@@ -126,6 +126,7 @@ final class LogWriter {
         segment().sync();
         redundancy.synced(segment(), number, at, at + size);
         at += size;
+        files.activeHasLeft(segment().size() - at);
         mark.advance(new Mark(segment().number(), at, number));
         number++;
         return end;

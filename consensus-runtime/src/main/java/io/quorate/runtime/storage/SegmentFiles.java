@@ -54,6 +54,13 @@ final class SegmentFiles implements AutoCloseable {
     /** Whether the last attempt to create a segment met a full disk or an exhausted quota. */
     private volatile boolean lacksSpace;
 
+    /**
+     * Whether the last attempt to create a segment was left out, since it would not have fitted.
+     */
+    private volatile boolean isCramped;
+
+    private volatile long activeBytesLeft = Long.MAX_VALUE;
+
     SegmentFiles(Disk disk, long segmentBytes, Manifest manifest, Redundancy redundancy) {
         this.redundancy = redundancy;
         this.disk = disk;
@@ -176,7 +183,8 @@ final class SegmentFiles implements AutoCloseable {
             return;
         }
         // Do not start a segment that will not fit: other files need the remaining space.
-        if (retired.isEmpty() && disk.freeBytes() < segmentBytes) {
+        isCramped = retired.isEmpty() && disk.freeBytes() < segmentBytes;
+        if (isCramped) {
             return;
         }
         try {
@@ -196,8 +204,14 @@ final class SegmentFiles implements AutoCloseable {
         LOG.debug("the next segment of the log cannot be created yet", e);
     }
 
+    /** Records how much of the active segment is still unwritten. */
+    void activeHasLeft(long bytes) {
+        activeBytesLeft = bytes;
+    }
+
+    /** Whether a segment could not be created, or the last one that fits is three quarters full. */
     boolean lacksSpace() {
-        return lacksSpace;
+        return lacksSpace || (isCramped && activeBytesLeft < segmentBytes / 4);
     }
 
     private void create() throws IOException {

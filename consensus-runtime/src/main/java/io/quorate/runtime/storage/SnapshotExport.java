@@ -74,7 +74,7 @@ final class SnapshotExport {
 
     private PublishedSnapshot write() throws IOException {
         SnapshotInfo info = checkpoint.info();
-        store.requireSpace(checkpoint.copiedBytes());
+        store.room().require(checkpoint.copiedBytes());
         DiskFile file = disk.open(name, true);
         try (InputStream in = store.open(info)) {
             SnapshotOutput out =

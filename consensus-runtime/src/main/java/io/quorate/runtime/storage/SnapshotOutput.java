@@ -128,7 +128,7 @@ final class SnapshotOutput extends OutputStream {
         buffer.flip();
         crc.update(buffer.duplicate());
         int length = buffer.remaining();
-        store.requireSpace(length);
+        store.room().require(length);
         file.write(stateOffset + written, buffer);
         Invariant.check(
                 !buffer.hasRemaining(),

@@ -62,4 +62,19 @@ class BackupSourceTest {
         assertThat(state.written).isLessThan(SIZE / 2);
         assertThat(folder).isEmptyDirectory();
     }
+
+    @Test
+    void aMeasuredStateHasTheHeaderOfItsCopyAndIsWrittenAgain() throws IOException {
+        SpareSpace space = new SpareSpace(folder, () -> SIZE);
+        try (BackupSource copied =
+                        BackupSource.copy(
+                                ORIGIN, "raft", BackupSource.Content.of(new State()), space);
+                BackupSource measured = BackupSource.measure(ORIGIN, "raft", state)) {
+            assertThat(measured.info().size()).isEqualTo(SIZE);
+            assertThat(measured.crc32c()).isEqualTo(copied.crc32c());
+            state.written = 0;
+            measured.state().writeTo(OutputStream.nullOutputStream());
+            assertThat(state.written).isEqualTo(SIZE);
+        }
+    }
 }

@@ -345,4 +345,16 @@ class FileSnapshotStoreTest {
             assertThat(open(disk.copy()).current()).contains(after);
         }
     }
+
+    @Test
+    void anOwnSnapshotMayTakeHalfOfTheReservedSpace() throws IOException {
+        TestDisk disk = new TestDisk();
+        SnapshotStore store = open(disk);
+        disk.spareBytes = 0;
+        disk.freeBytes = 20_000;
+
+        assertThatThrownBy(() -> publish(store, 40, state(4, 11_000)))
+                .isInstanceOf(DiskFullException.class);
+        assertThat(publish(store, 41, state(4, 9_000)).position()).isEqualTo(41);
+    }
 }

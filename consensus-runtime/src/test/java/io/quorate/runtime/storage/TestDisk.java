@@ -78,6 +78,8 @@ public final class TestDisk implements Disk {
     /** What snapshots can take. */
     long spareBytes = Long.MAX_VALUE;
 
+    long freeBytes = Long.MAX_VALUE;
+
     /** The most bytes that all files together can have. */
     long capacity = Long.MAX_VALUE;
 
@@ -292,6 +294,11 @@ public final class TestDisk implements Disk {
         enterWrite();
         durableNames = new TreeMap<>(names);
         unsyncedNames.clear();
+    }
+
+    @Override
+    public long freeBytes() {
+        return freeBytes;
     }
 
     @Override

@@ -199,4 +199,22 @@ class WalFullDiskTest {
             draft.publish();
         }
     }
+
+    @Test
+    void theEndOfTheLastSegmentThatFitsIsReportedBeforeRecordsWait() {
+        TestDisk disk = new TestDisk();
+        WalNode node = WalNode.open(disk).run();
+        disk.freeBytes = 0;
+        int records = 0;
+        while (!node.storage.lacksSpace()) {
+            node.log(0).append("x");
+            node.run();
+            assertThat(node.log(0).durableLsn()).isEqualTo(++records);
+        }
+        assertThat(records).isGreaterThan(10);
+
+        disk.freeBytes = Long.MAX_VALUE;
+        node.storage.lacksSpace();
+        assertThat(node.run().storage.lacksSpace()).isFalse();
+    }
 }
