@@ -60,7 +60,7 @@ public final class KvErrorCode {
     /** A limit of the node is reached. */
     public static final String OVERLOADED = "OVERLOADED";
 
-    /** The disks of too many nodes are full. Reads continue. */
+    /** The disks of too many nodes are full. Reads continue, and usually deletions. */
     public static final String DISK_FULL = "DISK_FULL";
 
     /** The request timed out on the node. */

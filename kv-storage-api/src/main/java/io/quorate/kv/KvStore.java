@@ -177,4 +177,14 @@ public interface KvStore extends AutoCloseable {
     default Optional<WritePause> resumeWrites() {
         return Optional.empty();
     }
+
+    /**
+     * Advances the work that frees the space of deleted data. A server calls this once a second on
+     * a separate thread, while its disk is full.
+     *
+     * @return whether no such work is left
+     */
+    default boolean reclaimSpace() {
+        return true;
+    }
 }

@@ -55,6 +55,16 @@ public interface KvProgram {
     Bytes run(ProgramContext context, List<Bytes> arguments);
 
     /**
+     * Tries a call while disks are full, and says how its changes are judged. Only the leader runs
+     * this, before it proposes the call, and it discards all changes. So this is no part of the
+     * version.
+     */
+    default Growth tryOut(ProgramContext context, List<Bytes> arguments) {
+        run(context, arguments);
+        return Growth.MEASURED;
+    }
+
+    /**
      * Runs once the group's time has reached the time that the program passed to {@link
      * ProgramContext#wakeAt}. It runs like any other call, but has no caller. To be woken again, it
      * must call {@code wakeAt} again. If it throws an exception, nothing changes, and it runs again

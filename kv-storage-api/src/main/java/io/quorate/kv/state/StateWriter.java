@@ -38,6 +38,7 @@ final class StateWriter {
     private final Queries queries;
 
     private volatile KvStatistics statistics;
+    private volatile HistoryExtent historyExtent;
     private volatile int outdated;
     private volatile boolean upgraded;
     private TimeOffset timeOffset = TimeOffset.NONE;
@@ -313,6 +314,7 @@ final class StateWriter {
         outdated = history.outdated();
         upgraded = history.isUpgraded();
         publishedNumbering = history.numbering();
+        historyExtent = history.extent(publishedNumbering.versionAt(store.appliedPosition()));
         statistics =
                 new KvStatistics(
                         publishedNumbering.versionAt(store.appliedPosition()),
@@ -350,6 +352,10 @@ final class StateWriter {
      */
     int outdated() {
         return outdated;
+    }
+
+    HistoryExtent historyExtent() {
+        return historyExtent;
     }
 
     Numbering numbering() {

@@ -63,6 +63,16 @@ final class VersionHistory {
         return oldest;
     }
 
+    HistoryExtent extent(long newest) {
+        long first = kept.size() == 0 ? 0 : kept.first();
+        return new HistoryExtent(
+                kept.size(),
+                kept.weight(),
+                first,
+                newest,
+                Math.max(1, bounds.versionsMax() - (newest - first)));
+    }
+
     long keptWeight() {
         return kept.weight();
     }

@@ -170,6 +170,24 @@ public final class VersionedStore {
         return writer.outdated();
     }
 
+    /** Tries a command on the current state, without changing anything. Internal. */
+    public SpaceEffect tryOut(KvCommand command) {
+        return queries.read(
+                state ->
+                        command.action()
+                                .dispatch(
+                                        new CommandTrial(
+                                                state,
+                                                programs.available(),
+                                                timeOffset(),
+                                                command.timeMillis())));
+    }
+
+    /** The history as of the last {@link #apply}. Internal. */
+    public HistoryExtent historyExtent() {
+        return writer.historyExtent();
+    }
+
     /** Whether the {@link #UPGRADE} was applied. */
     public boolean isUpgraded() {
         return writer.isUpgraded();

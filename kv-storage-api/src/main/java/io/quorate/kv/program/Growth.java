@@ -1,0 +1,23 @@
+package io.quorate.kv.program;
+
+/** What a call does to the size of the state, which decides whether it runs on a full disk. */
+public enum Growth {
+
+    /** The call adds data, and is refused. */
+    ADDS,
+
+    /** The call runs if it makes the state smaller, or changes nothing. */
+    MEASURED,
+
+    /**
+     * The call adds at most a little bookkeeping, such as a deadline. It counts as a deletion if it
+     * makes any table smaller.
+     */
+    SLIGHT,
+
+    /**
+     * The call counts as a deletion if it changes anything, even if the state grows at first, as a
+     * history of changes does.
+     */
+    REMOVES
+}

@@ -1,0 +1,169 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.KvOperation;
+import io.quorate.kv.KvOutcome;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.Mutation;
+import io.quorate.kv.program.BatchProgram;
+import io.quorate.kv.program.Growth;
+import io.quorate.kv.program.KvProgram;
+import io.quorate.kv.program.Programs;
+import io.quorate.kv.program.Work;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Finds out what a command would do to the size of the state, by trying it on a view of that state.
+ * It changes nothing, so its result is only a forecast: other commands may be applied first.
+ */
+final class CommandTrial implements KvCommand.Action.Handler<SpaceEffect> {
+
+    /** The most that a call of {@link Growth#SLIGHT} may add. */
+    private static final long SLIGHT_BYTES_MAX = 64 << 10;
+
+    private final StateView state;
+    private final Programs programs;
+    private final long timeMillis;
+    private final RunFactory runs = new RunFactory();
+    private long clearedKeys;
+    private long clearedBytes;
+
+    CommandTrial(StateView state, Programs programs, TimeOffset offset, long commandMillis) {
+        this.state = state;
+        this.programs = programs;
+        this.timeMillis = Math.max(commandMillis, state.meta().common().nowMillis());
+        runs.setTimeOffset(offset.millis());
+        runs.setRestoredVersion(state.meta().common().numbering().restoredVersion());
+    }
+
+    @Override
+    public SpaceEffect onWrite(KvCommand.Write write) {
+        KvOperation operation = write.operation();
+        String family = operation.columnFamily();
+        if (operation instanceof KvOperation.Delete delete) {
+            return freesIf(hasKey(family, delete.key()));
+        }
+        return operation instanceof KvOperation.DropColumnFamily
+                ? freesIf(exists(family) && !family.equals(KvStore.DEFAULT_COLUMN_FAMILY))
+                : SpaceEffect.ADDS;
+    }
+
+    @Override
+    public SpaceEffect onCommit(KvCommand.Commit commit) {
+        boolean frees = false;
+        for (Mutation mutation : commit.transaction().mutations()) {
+            if (mutation instanceof Mutation.DeleteRange delete) {
+                count(delete.range());
+            } else if (mutation instanceof Mutation.Delete) {
+                frees = frees || hasKey(mutation.columnFamily(), mutation.key());
+            } else {
+                return SpaceEffect.ADDS;
+            }
+        }
+        return freesIf((frees || clearedKeys > 0) && isWithinLimits());
+    }
+
+    private boolean exists(String family) {
+        return state.incarnation(family).isPresent();
+    }
+
+    private boolean hasKey(String family, Bytes key) {
+        return exists(family) && state.get(family, key).isPresent();
+    }
+
+    private void count(KeyRange range) {
+        if (exists(range.columnFamily()) && !range.isEmpty() && isWithinLimits()) {
+            state.forEach(
+                    range,
+                    false,
+                    (key, value) -> {
+                        clearedKeys++;
+                        clearedBytes += (long) key.size() + value.size();
+                        return isWithinLimits();
+                    });
+        }
+    }
+
+    /** A transaction that clears more than this is rejected, and frees nothing. */
+    private boolean isWithinLimits() {
+        return clearedKeys <= KvLimits.CLEARED_KEYS_MAX
+                && clearedBytes <= KvLimits.CLEARED_BYTES_MAX;
+    }
+
+    private static SpaceEffect freesIf(boolean frees) {
+        return frees ? SpaceEffect.FREES : SpaceEffect.NONE;
+    }
+
+    @Override
+    public SpaceEffect onOpenSession(KvCommand.OpenSession open) {
+        return SpaceEffect.NONE;
+    }
+
+    @Override
+    public SpaceEffect onEndSession(KvCommand.EndSession end) {
+        return SpaceEffect.NONE;
+    }
+
+    @Override
+    public SpaceEffect onTick(KvCommand.Tick tick) {
+        return SpaceEffect.FREES;
+    }
+
+    @Override
+    public SpaceEffect onRun(KvCommand.Run command) {
+        if (command.program().equals(VersionedStore.UPGRADE)
+                || RestoredState.resumeMillis(command).isPresent()) {
+            return SpaceEffect.UPKEEP;
+        }
+        KvCommand.Run call = LimitedCall.callIn(command).orElse(null);
+        KvProgram program = call == null ? null : programs.all().get(call.program());
+        if (call == null || program == null) {
+            return SpaceEffect.ADDS;
+        }
+        boolean wakes = command.program().equals(LimitedCall.WAKE_UP);
+        if (wakes && program instanceof BatchProgram) {
+            // The front ends' programs wake up only to sweep, and to let leases expire.
+            return SpaceEffect.UPKEEP;
+        }
+        Draft draft = new Draft(state, Draft.Mode.COMMAND);
+        draft.charges().work().allow(Work.CALL_STEPS_MAX);
+        ProgramRun run =
+                runs.ofCommand(program, draft, state.version() + 1, timeMillis, call.limits());
+        Optional<Growth> growth = wakes ? wake(run) : call(run, call.arguments());
+        return growth.map(known -> effectOf(known, new SizeChange(state, draft)))
+                .orElse(SpaceEffect.NONE);
+    }
+
+    /** Empty if the call fails, and so changes nothing. */
+    private static Optional<Growth> call(ProgramRun run, List<Bytes> arguments) {
+        AtomicReference<Growth> growth = new AtomicReference<>();
+        run.perform(context -> growth.set(run.program().tryOut(context, arguments)));
+        return Optional.ofNullable(growth.get());
+    }
+
+    private static Optional<Growth> wake(ProgramRun run) {
+        return run.perform(run.program()::wake) instanceof KvOutcome.Rejected
+                ? Optional.empty()
+                : Optional.of(Growth.MEASURED);
+    }
+
+    private static SpaceEffect effectOf(Growth growth, SizeChange change) {
+        return switch (growth) {
+            case ADDS -> SpaceEffect.ADDS;
+            case MEASURED ->
+                    change.isAny() && change.bytes() >= 0
+                            ? SpaceEffect.ADDS
+                            : freesIf(change.isAny());
+            case SLIGHT ->
+                    change.bytes() > SLIGHT_BYTES_MAX
+                            ? SpaceEffect.ADDS
+                            : freesIf(change.shrinksAFamily());
+            case REMOVES -> freesIf(change.isAny());
+        };
+    }
+}
