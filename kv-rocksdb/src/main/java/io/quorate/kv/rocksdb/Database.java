@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
 
 /**
  * One database of a store, with its column families and open views. It is either the current one,
@@ -28,6 +29,7 @@ final class Database {
     private final @Nullable WriteTrail trail;
 
     private final FamilyPool pool;
+    private final Compactions compactions;
 
     /**
      * The row cache. It is replaced by an empty cache when queries stop using this database, to
@@ -61,6 +63,9 @@ final class Database {
     /** No crash rolls the database back below this position. */
     private volatile long durablePosition;
 
+    /** The position up to which the last {@link #flush} has reached. */
+    private volatile long flushedPosition;
+
     private boolean closed;
     private boolean retired;
     private Runnable whenClosed = () -> {};
@@ -68,12 +73,13 @@ final class Database {
     private Database(
             NativeDatabase db,
             @Nullable WriteTrail trail,
-            RowCache cache,
+            RocksTuning tuning,
             TreeMap<String, Family> families,
             long position) {
         this.db = db;
+        this.compactions = new Compactions(db, tuning);
         this.trail = trail;
-        this.cache = cache;
+        this.cache = new RowCache(tuning.rowCacheBytes());
         this.pool = new FamilyPool(db, families.values());
         this.families = families;
         this.position = position;
@@ -92,7 +98,7 @@ final class Database {
         return new Database(
                 db,
                 tuning.logged() ? WriteTrail.check(db, position) : null,
-                new RowCache(tuning.rowCacheBytes()),
+                tuning,
                 families,
                 position);
     }
@@ -129,6 +135,15 @@ final class Database {
 
     FamilyPool pool() {
         return pool;
+    }
+
+    Compactions compactions() {
+        return compactions;
+    }
+
+    /** The families that are not dropped. They stay valid while the families are fixed. */
+    List<ColumnFamilyHandle> handles() {
+        return pool.toFlush(position);
     }
 
     NativeDatabase rocks() {
@@ -281,6 +296,7 @@ final class Database {
     void flush() throws IOException {
         long covered = acceptedPosition;
         db.flushAtOnce(pool.toFlush(covered));
+        flushedPosition = covered;
         flushed(covered);
     }
 
@@ -303,6 +319,10 @@ final class Database {
             durablePosition = Math.max(durablePosition, covered);
         }
         pool.removeDropped(covered, this::isViewed);
+    }
+
+    boolean hasUnflushedWrites() {
+        return flushedPosition < acceptedPosition;
     }
 
     /** The dropped families that a {@link #flush} would remove. */

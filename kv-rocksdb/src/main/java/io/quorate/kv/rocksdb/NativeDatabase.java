@@ -2,7 +2,6 @@ package io.quorate.kv.rocksdb;
 
 import io.quorate.api.support.Shortage;
 import io.quorate.kv.StoreSize;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -117,7 +116,7 @@ final class NativeDatabase {
     private static NativeDatabase open(
             Path directory, RocksTuning tuning, boolean create, Opening opening)
             throws IOException {
-        NativeOptions options = new NativeOptions(tuning);
+        NativeOptions options = new NativeOptions(tuning, FileScale.at(directory));
         options.database().setCreateIfMissing(create).setErrorIfExists(create);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         @Nullable RocksDB db = null;
@@ -162,9 +161,11 @@ final class NativeDatabase {
 
     /** The free space; {@link Long#MAX_VALUE} if the file system does not report it. */
     long freeBytes() {
-        File disk = directory.toFile();
-        long free = disk.getUsableSpace();
-        return free == 0 && disk.getTotalSpace() == 0 ? Long.MAX_VALUE : free;
+        return FileScale.freeBytes(directory);
+    }
+
+    FileScale openingScale() {
+        return options.scale();
     }
 
     /**

@@ -61,6 +61,7 @@ final class NativeOptions implements AutoCloseable {
      */
     private static final double DELETIONS_SHARE_MAX = 0.4;
 
+    private final FileScale scale;
     private final LRUCache cache;
     private final BloomFilter bloom = new BloomFilter(BLOOM_BITS_PER_KEY);
     private final SstFileManager space = watchedSpace();
@@ -86,11 +87,11 @@ final class NativeOptions implements AutoCloseable {
         }
     }
 
-    NativeOptions(RocksTuning tuning) {
+    NativeOptions(RocksTuning tuning, FileScale scale) {
+        this.scale = scale;
         cache = new LRUCache(tuning.blockCacheBytes());
         family =
                 familyOptions()
-                        .setWriteBufferSize(tuning.writeBufferBytes())
                         .setMaxWriteBufferNumber(MEMTABLES_MAX)
                         .setMemtableWholeKeyFiltering(true)
                         .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
@@ -115,6 +116,7 @@ final class NativeOptions implements AutoCloseable {
                                         .setPartitionFilters(true)
                                         .setCacheIndexAndFilterBlocks(true)
                                         .setPinL0FilterAndIndexBlocksInCache(true));
+        scale.applyTo(family, tuning);
         database =
                 new DBOptions()
                         .setDbWriteBufferSize(tuning.writeBufferBytes())
@@ -156,6 +158,10 @@ final class NativeOptions implements AutoCloseable {
 
     ColumnFamilyOptions family() {
         return family;
+    }
+
+    FileScale scale() {
+        return scale;
     }
 
     SstFileManager space() {

@@ -140,9 +140,12 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public Optional<WritePause> resumeWrites() {
-        if (!locks.read(writes::mayBePaused)) {
+        if (!locks.read(
+                () -> {
+                    upkeep.check();
+                    return writes.mayBePaused();
+                })) {
             reopening.reset();
-            upkeep.check();
             return Optional.empty();
         }
         return locks.writeUnlessFailed(this::tryToResume).map(Supplier::get);
@@ -169,6 +172,15 @@ final class RocksKvStore implements KvStore {
                         new WritePause(
                                 String.valueOf(cause.getMessage()),
                                 reopening.isDue(mayResume, unwritten, free)));
+    }
+
+    @Override
+    public boolean reclaimSpace() {
+        try {
+            return upkeep.reclaimSpace();
+        } catch (IOException e) {
+            throw DamagedDatabaseException.unchecked(e);
+        }
     }
 
     @Override
@@ -302,7 +314,9 @@ final class RocksKvStore implements KvStore {
         }
         Database current = databases.current();
         LiveFiles files =
-                tuning.takesCheckpoint(database().storedBytes()) ? LiveFiles.flush(current) : null;
+                tuning.takesCheckpoint(database().storedBytes(), database().freeBytes())
+                        ? LiveFiles.flush(current)
+                        : null;
         return new RocksSnapshot(
                 current.view(position, true),
                 files,

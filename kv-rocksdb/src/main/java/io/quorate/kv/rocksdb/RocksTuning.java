@@ -41,6 +41,7 @@ record RocksTuning(
 
     private static final Logger LOG = LoggerFactory.getLogger(RocksTuning.class);
     private static final int CHECKPOINT_FILES = 32;
+    private static final long LITTLE_FREE_BYTES = 512L << 20;
 
     /** Small buffers, for reading a checkpoint once. */
     static final RocksTuning FOR_CHECKPOINTS =
@@ -191,11 +192,12 @@ record RocksTuning(
     }
 
     /**
-     * Whether the snapshot of a store of this size is a checkpoint. A store with a write-ahead log
-     * belongs to a standalone node, which takes no checkpoints.
+     * Whether the snapshot of a store of this size is a checkpoint. It always is on a disk with
+     * little free space, since a checkpoint is compressed. A store with a write-ahead log belongs
+     * to a standalone node, which takes no checkpoints.
      */
-    boolean takesCheckpoint(long storedBytes) {
-        return !logged && storedBytes >= checkpointBytesMin;
+    boolean takesCheckpoint(long storedBytes, long freeBytes) {
+        return !logged && (storedBytes >= checkpointBytesMin || freeBytes < LITTLE_FREE_BYTES);
     }
 
     private static long cacheBytes(long configured, long memoryBytes) {

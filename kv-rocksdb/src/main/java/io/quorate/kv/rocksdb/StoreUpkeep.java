@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The slow work on a store's families, which runs on a thread of its own so that no write waits for
- * it: creating spare families, and removing dropped ones.
+ * it: creating spare families, removing dropped ones, and adapting to a disk that is short of
+ * space.
  */
 final class StoreUpkeep {
 
@@ -57,6 +58,12 @@ final class StoreUpkeep {
     /** The bytes that were written since the last round. Guarded by the lock for writes. */
     private long writtenBytes;
 
+    /**
+     * False until the store has taken enough writes to have a family that is too large to be
+     * emptied.
+     */
+    private volatile boolean wantsSpares;
+
     StoreUpkeep(Databases databases, StoreLocks locks) {
         this.databases = databases;
         this.locks = locks;
@@ -67,20 +74,40 @@ final class StoreUpkeep {
         writtenBytes += change.batch().size();
         if (writtenBytes >= ROUND_BYTES || !change.dropped().isEmpty()) {
             writtenBytes = 0;
+            wantsSpares = true;
             thread.execute(this::run);
         }
     }
 
     /**
-     * Called once a second. Removes dropped families that have waited for long, however few they
-     * are.
+     * Called once a second, under the lock for queries. Starts a round if the free space calls for
+     * one, or if dropped families have waited for long, however few they are.
      */
-    void check() {
-        if (databases.current().removableFamilies().isEmpty()) {
-            checksWithDropped.set(0);
-        } else if (checksWithDropped.incrementAndGet() >= CHECKS_MAX) {
+    void check() throws IOException {
+        Database current = databases.current();
+        int checks =
+                checksWithDropped.updateAndGet(
+                        before -> current.removableFamilies().isEmpty() ? 0 : before + 1);
+        if (current.compactions().needsRescaling() || checks >= CHECKS_MAX) {
             thread.execute(this::run);
         }
+    }
+
+    /** See {@link io.quorate.kv.KvStore#reclaimSpace}. */
+    boolean reclaimSpace() throws IOException {
+        return locks.withFixedFamilies(
+                () -> {
+                    locks.requireOpen();
+                    Database current = databases.current();
+                    if (!current.isWritable()) {
+                        return false;
+                    }
+                    current.compactions().rescale(current.handles());
+                    if (current.hasUnflushedWrites() || !current.removableFamilies().isEmpty()) {
+                        current.flush();
+                    }
+                    return current.compactions().advance(current.handles());
+                });
     }
 
     /** Runs a round on the calling thread. */
@@ -102,6 +129,7 @@ final class StoreUpkeep {
     }
 
     private void tidy(Database database) throws IOException {
+        database.compactions().rescale(database.handles());
         List<Family> dropped = database.removableFamilies();
         if (dropped.size() >= DROPPED_MAX
                 || bytesOf(database, dropped) >= DROPPED_BYTES_MAX
@@ -109,7 +137,7 @@ final class StoreUpkeep {
             checksWithDropped.set(0);
             database.flush();
         }
-        if (database.pool().spares() < SPARES_MIN) {
+        if (wantsSpares && database.pool().spares() < SPARES_MIN) {
             // A client that has dropped several families is likely to go on.
             database.reserveFamilies(SPARES_MIN + Math.min(DROPPED_MAX, 2 * dropped.size()));
         }
