@@ -295,4 +295,20 @@ class ClusterCommandTest {
                     .contains("the server at this address takes no calls of" + " operators");
         }
     }
+
+    @Test
+    void aStandaloneNodeSendsABackup() throws IOException {
+        try (TestNodes nodes = TestNodes.standaloneForOperators(directory)) {
+            assertThat(Cli.run("kv", "put", "k", "v", "--endpoints", nodes.address(1)).exit())
+                    .isZero();
+            Path file = directory.resolve("state.backup");
+            Cli saved =
+                    Cli.run("cluster", "backup", file.toString(), "--endpoints", nodes.address(1));
+            assertThat(saved.exit()).as(saved.err()).isZero();
+            assertThat(file).isNotEmptyFile();
+            Cli members = Cli.run("cluster", "members", "--endpoints", nodes.address(1));
+            assertThat(members.exit()).isEqualTo(1);
+            assertThat(members.err()).contains("no calls of operators but backups");
+        }
+    }
 }

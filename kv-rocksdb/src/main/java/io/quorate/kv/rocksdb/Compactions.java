@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -73,15 +72,11 @@ final class Compactions {
      */
     boolean advance(Collection<ColumnFamilyHandle> families) throws IOException {
         long deadline = System.nanoTime() + ADVANCE_NANOS;
-        RocksDB rocks = db.rocksDb();
         try {
             for (ColumnFamilyHandle family : families) {
-                Optional<CompactionStep> step;
-                while ((step =
-                                CompactionStep.next(
-                                        rocks.getColumnFamilyMetaData(family).levels(),
-                                        db.freeBytes()))
-                        .isPresent()) {
+                for (Optional<CompactionStep> step = next(family);
+                        step.isPresent();
+                        step = next(family)) {
                     if (db.isClosing()
                             || System.nanoTime() - deadline > 0
                             || !run(family, step.get())) {
@@ -89,10 +84,15 @@ final class Compactions {
                     }
                 }
             }
-            return rocks.getLongProperty("rocksdb.num-running-compactions") == 0;
+            return db.rocksDb().getLongProperty("rocksdb.num-running-compactions") == 0;
         } catch (RocksDBException e) {
             throw db.failure("cannot be compacted", e);
         }
+    }
+
+    private Optional<CompactionStep> next(ColumnFamilyHandle family) {
+        return CompactionStep.next(
+                db.rocksDb().getColumnFamilyMetaData(family).levels(), db.freeBytes());
     }
 
     /** Returns false if RocksDB's own compactions have taken some of the files. */

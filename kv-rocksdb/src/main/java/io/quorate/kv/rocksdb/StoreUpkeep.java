@@ -99,7 +99,7 @@ final class StoreUpkeep {
                 () -> {
                     locks.requireOpen();
                     Database current = databases.current();
-                    if (!current.isWritable()) {
+                    if (!current.isWritable() || !current.rocks().hasSpaceForFamilies()) {
                         return false;
                     }
                     current.compactions().rescale(current.handles());

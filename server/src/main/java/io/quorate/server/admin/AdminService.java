@@ -1,21 +1,12 @@
 package io.quorate.server.admin;
 
 import io.quorate.admin.service.AdminAnswers;
-import io.quorate.admin.service.BackupSender;
-import io.quorate.admin.service.Transfers;
 import io.quorate.api.Member;
-import io.quorate.api.ReadMode;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.kv.state.VersionedStore;
-import io.quorate.runtime.backup.BackupOrigin;
-import io.quorate.runtime.backup.BackupTaker;
-import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
-import io.quorate.server.config.NodeConfig;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
-import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.program.NewcomerCheck;
 import jakarta.inject.Singleton;
@@ -30,14 +21,7 @@ public final class AdminService {
 
     private final MethodTable table = new MethodTable(new Failures(Member::clientAddress));
 
-    AdminService(
-            NodeConfig config,
-            Group group,
-            SwitchableEngine engine,
-            VersionedStore store,
-            ReplicatedDatabase database,
-            StateSender sender,
-            NewcomerCheck newcomers) {
+    AdminService(Group group, Backups backups, NewcomerCheck newcomers) {
         group.leader().checkNewcomers(newcomers::check);
         AdminAnswers answers = new AdminAnswers(group, group.leader());
         table.onCall(KvMethod.MEMBERS, answers::members);
@@ -46,19 +30,7 @@ public final class AdminService {
         table.onCall(KvMethod.CHANGE_ENGINE, answers::changeEngine);
         table.onCall(KvMethod.TAKE_SNAPSHOT, request -> answers.takeSnapshot());
         table.onCall(KvMethod.FOUND, answers::found);
-        BackupTaker backups =
-                BackupTaker.ofServer(
-                        BackupOrigin.ofServer(config.cluster(), config.self()),
-                        config.dataDirectory(),
-                        engine,
-                        () -> database.readVersion(ReadMode.LINEARIZABLE),
-                        store::view);
-        Transfers.Limit limit = BackupSender.newLimit();
-        table.onStream(
-                KvMethod.BACKUP,
-                (request, sink) ->
-                        sender.begin(
-                                limit, sink, table.failures(), new BackupSender(backups, request)));
+        backups.addTo(table);
     }
 
     public KvService calls() {

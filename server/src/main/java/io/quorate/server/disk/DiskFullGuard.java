@@ -4,25 +4,31 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
+import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.disk.DiskFullPolicy.Disk;
 import io.quorate.server.disk.DiskFullPolicy.Voter;
+import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
+import io.quorate.server.thread.Readers;
+import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the {@link DiskFullPolicy} once a second while this node leads: it refuses writes, or
- * transfers leadership to a voter with space. Reports this node's disk to its peers.
+ * Applies the {@link DiskFullPolicy} at least once a second while this node leads: it screens
+ * writes, or transfers leadership to a voter with space. Reports this node's disk to its peers.
  */
 public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
@@ -34,86 +40,164 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
      */
     private static final long DOWN_MILLIS = 3_000;
 
-    private static final int RETRY_ROUNDS = 10;
+    /** The period while a voter's disk {@link LocalDisk#isTight}. */
+    private static final long TIGHT_PERIOD_MILLIS = 50;
+
+    /** The period of {@link #retry}. */
+    private static final long RETRY_MILLIS = 10_000;
+
+    /**
+     * What the guard uses of its node.
+     *
+     * @param hasLog false for a standalone node
+     */
+    public record NodeParts(
+            LocalDisk disk,
+            PeerDirectory peers,
+            Readers readers,
+            Scheduler scheduler,
+            boolean hasLog) {}
 
     private final ConsensusEngine engine;
     private final ReplicatedDatabase database;
     private final LocalDisk disk;
     private final PeerDirectory peers;
     private final Scheduler scheduler;
+    private final boolean hasLog;
+    private final HistoryFlush history;
+    private final FullDiskScreen screen;
+    private final RecurringTask task;
 
     /** The voters to which a transfer of leadership has failed, such as those with priority 0. */
     private final Set<NodeId> unwilling = ConcurrentHashMap.newKeySet();
 
     private CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
 
-    private long roundsWithoutSuccessor;
+    private long snapshotPosition;
+    private long retriedNanos;
+    private volatile boolean leadsFullVoter;
     private volatile Optional<ConsensusError> refusal = Optional.empty();
 
     public DiskFullGuard(
             ConsensusEngine engine,
             ReplicatedDatabase database,
-            LocalDisk disk,
-            PeerDirectory peers,
-            Scheduler scheduler) {
+            VersionedStore store,
+            NodeParts node) {
         this.engine = engine;
         this.database = database;
-        this.disk = disk;
-        this.peers = peers;
-        this.scheduler = scheduler;
+        this.disk = node.disk();
+        this.peers = node.peers();
+        this.scheduler = node.scheduler();
+        this.hasLog = node.hasLog();
+        this.history =
+                new HistoryFlush(
+                        store::historyExtent, this::proposeNoOp, () -> leadsFullVoter, scheduler);
+        this.screen =
+                new FullDiskScreen(
+                        store::tryOut,
+                        history::onRemoval,
+                        node.readers().forQueries(),
+                        scheduler::nanoTime);
+        this.task = new RecurringTask(scheduler, PERIOD_MILLIS, this::check);
     }
 
     @Override
     public void start() {
-        scheduler.every(PERIOD_MILLIS, this::decide);
+        retriedNanos = scheduler.nanoTime();
+        task.runWithin(0);
     }
 
     @Override
     public void addTo(NodeInfo.Builder info) {
-        info.setDiskFull(disk.isFull());
+        info.setDiskFull(disk.isFull())
+                .setDiskExhausted(disk.isExhausted())
+                .setDiskTight(disk.isTight());
     }
 
-    /** The error with which this node refuses writes while it leads; empty if it takes them. */
+    /**
+     * The error with which this node refuses to add data while it leads; empty if it takes all
+     * writes.
+     */
     public Optional<ConsensusError> refusal() {
         return refusal;
     }
 
-    private void refuseWrites(Optional<ConsensusError> error) {
-        refusal = error;
-        database.refuseWrites(error);
+    private void refuseWrites(Optional<DiskFullPolicy.Refusal> why) {
+        if (hasLog && why.isPresent() && refusal.isEmpty()) {
+            history.logHasGrown();
+        }
+        refusal = why.map(DiskFullPolicy.Refusal::error);
+        why.ifPresent(screen::refuseWith);
+        database.screenWrites(why.map(present -> screen));
     }
 
-    private void decide() {
+    private CompletionStage<Long> check() {
         EngineStatus status = engine.status();
-        if (!status.leading()) {
+        if (status.leading()) {
+            decide(status);
+        } else {
             unwilling.clear();
+            leadsFullVoter = false;
             refuseWrites(Optional.empty());
-            return;
         }
+        if (!hasLog || status.snapshotPosition() != snapshotPosition) {
+            snapshotPosition = status.snapshotPosition();
+            screen.renewAllowance();
+        }
+        boolean isTight =
+                disk.isTight()
+                        || status.membership().voters().stream().anyMatch(peers::isDiskTight);
+        return RecurringTask.againAfter(isTight ? TIGHT_PERIOD_MILLIS : PERIOD_MILLIS);
+    }
+
+    private void decide(EngineStatus status) {
         List<Voter> voters =
                 status.membership().voters().stream()
-                        .map(id -> new Voter(id, diskOf(id, status)))
+                        .map(id -> new Voter(id, diskOf(id, status), !unwilling.contains(id)))
                         .toList();
         DiskFullPolicy policy =
                 DiskFullPolicy.of(
                         status.node(), voters, engine.quorum(), id -> matched(status, id));
         refuseWrites(policy.refusal());
-        if (policy.successor().isEmpty() && ++roundsWithoutSuccessor % RETRY_ROUNDS == 0) {
-            unwilling.clear();
+        leadsFullVoter = voters.stream().anyMatch(voter -> voter.disk() == Disk.FULL);
+        if (policy.successor().isEmpty()
+                && scheduler.nanoTime() - retriedNanos
+                        >= TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) {
+            retry();
         }
         policy.successor()
                 .filter(next -> transfer.isDone())
                 .ifPresent(next -> transferTo(next, status.node()));
     }
 
+    /**
+     * Gives unwilling voters another chance. Also proposes a no-op for the {@link SpaceRecovery} of
+     * full voters, since a snapshot replaces only one of an earlier position.
+     */
+    private void retry() {
+        retriedNanos = scheduler.nanoTime();
+        unwilling.clear();
+        if (leadsFullVoter && hasLog) {
+            proposeNoOp();
+        }
+    }
+
+    private CompletionStage<Long> proposeNoOp() {
+        return database.execute(HistoryRelease.NO_OP, Optional.empty());
+    }
+
     private Disk diskOf(NodeId voter, EngineStatus status) {
-        Optional<Boolean> isFull =
-                voter.equals(status.node()) ? Optional.of(disk.isFull()) : peers.isDiskFull(voter);
-        // A voter that did not accept leadership is reported as UNKNOWN: it still counts as having
-        // space, but is not chosen as the next leader again.
-        Disk withSpace = unwilling.contains(voter) ? Disk.UNKNOWN : Disk.HAS_SPACE;
-        return isFull.map(full -> full ? Disk.FULL : withSpace)
-                .orElse(isInContact(status, voter) ? Disk.UNKNOWN : Disk.DOWN);
+        boolean isSelf = voter.equals(status.node());
+        Optional<Boolean> isFull = isSelf ? Optional.of(disk.isFull()) : peers.isDiskFull(voter);
+        if (isFull.isEmpty()) {
+            return isInContact(status, voter) ? Disk.UNKNOWN : Disk.DOWN;
+        }
+        if (isFull.get()) {
+            return (isSelf ? disk.isExhausted() : peers.isDiskExhausted(voter))
+                    ? Disk.EXHAUSTED
+                    : Disk.FULL;
+        }
+        return Disk.HAS_SPACE;
     }
 
     private static boolean isInContact(EngineStatus status, NodeId voter) {
@@ -132,7 +216,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     }
 
     private void transferTo(NodeId successor, NodeId self) {
-        LOG.info("node {} lets node {} lead, which has disk space for writes", self, successor);
+        LOG.info("node {} lets node {} lead, which has more disk space", self, successor);
         transfer =
                 engine.transferLeadership(successor)
                         .toCompletableFuture()

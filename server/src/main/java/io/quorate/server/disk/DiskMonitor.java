@@ -20,11 +20,17 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks the free space of this node's disk once a second, and maintains its {@link Reserve}. */
+/**
+ * Checks the free space of this node's disk at least once a second, and maintains its {@link
+ * Reserve}.
+ */
 public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
 
     private static final long PERIOD_MILLIS = 1_000;
+
+    /** The period while the disk {@link #isTight}. */
+    private static final long TIGHT_PERIOD_MILLIS = 50;
 
     /** The period for summing the sizes of the data files, of which there may be many. */
     private static final long DATA_PERIOD_MILLIS = 10_000;
@@ -70,13 +76,39 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     @Override
     public void start() {
         checkedNanos = scheduler.nanoTime();
-        scheduler.everyBlocking(PERIOD_MILLIS, () -> check(reserve::check));
+        checkAfter(0);
         scheduler.everyBlocking(DATA_PERIOD_MILLIS, this::sumData);
+    }
+
+    private void checkAfter(long delayMillis) {
+        scheduler.after(delayMillis, () -> scheduler.blocking(this::checkAndRepeat));
+    }
+
+    private void checkAndRepeat() {
+        try {
+            check(() -> reserve.check(dataBytes.orElse(0)));
+        } finally {
+            checkAfter(isTight() ? TIGHT_PERIOD_MILLIS : PERIOD_MILLIS);
+        }
+    }
+
+    Space space() {
+        return space;
     }
 
     @Override
     public boolean isFull() {
         return space.full() || refusedWrite.isPresent();
+    }
+
+    @Override
+    public boolean isExhausted() {
+        return space.exhausted() || refusedWrite.isPresent();
+    }
+
+    @Override
+    public boolean isTight() {
+        return space.isTight();
     }
 
     /**
@@ -125,7 +157,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
                     status,
                     ConcernKind.DISK_LOW,
                     disk + " is nearly full",
-                    "delete other files on it, or enlarge it",
+                    "delete keys or other files on it, or enlarge it",
                     "");
         }
         if (scheduler.nanoTime() - checkedNanos > UNCHECKED_NANOS) {
@@ -164,8 +196,8 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     private void logChange(Space before, Space now) {
         if (now.full() && !before.full()) {
             LOG.error(
-                    "node {} has no disk space for writes: in {} {}; reads continue, and writes"
-                            + " resume once there is space",
+                    "node {} has no disk space for writes: in {} {}; reads and deletions continue,"
+                            + " and writes resume once there is space",
                     config.self(),
                     config.dataDirectory(),
                     now.figures());

@@ -9,10 +9,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Reserves disk space in advance, and decides when the disk is too full for clients' writes. What
  * the node must still write after that fits into the reserve: commands already committed, votes,
- * and compactions.
+ * deletions, compactions and a snapshot.
  *
  * <p>Other programs may fill the disk too, and suddenly. So the reserve is a file, which is deleted
- * when little other space is left, and created again when there is enough. Used by one thread.
+ * when the disk is full or little other space is left, and created again when there is enough. Used
+ * by one thread.
  */
 final class Reserve {
 
@@ -30,6 +31,28 @@ final class Reserve {
     private static final long STEP_BYTES = 8L << 20;
 
     private static final long LOW_BYTES_MAX = 10L << 30;
+
+    /**
+     * The compactions of a large store need this share of its size, up to {@link
+     * #COMPACTION_BYTES_MAX}.
+     */
+    private static final int DATA_DIVISOR = 10;
+
+    private static final long COMPACTION_BYTES_MAX = 1L << 30;
+
+    /** Deletions stop when less than the reserve divided by this number is free. */
+    private static final int EXHAUSTED_DIVISOR = 4;
+
+    /**
+     * The reserve is deleted only once the free space has not fallen fast for this many checks.
+     * Otherwise a program that writes until the disk is full would take it too.
+     */
+    static final int CALM_CHECKS = 10;
+
+    private static final long FAST_FALL_BYTES = 1L << 20;
+
+    /** What writes can fill within seconds. */
+    private static final long TIGHT_BYTES = 512L << 20;
 
     /**
      * The number of disk checks to wait before growing the reserve file again after a failure. The
@@ -60,6 +83,15 @@ final class Reserve {
             return !full && freeBytes < 2 * neededBytes;
         }
 
+        boolean isTight() {
+            return sizeBytes > 0 && freeBytes < neededBytes + TIGHT_BYTES;
+        }
+
+        /** Whether not even deletions may be written. */
+        boolean exhausted() {
+            return freeBytes < wantedBytes(sizeBytes) / EXHAUSTED_DIVISOR;
+        }
+
         /** The free and the needed space, as a phrase for messages. */
         String figures() {
             return String.format(
@@ -74,6 +106,8 @@ final class Reserve {
     private final long segmentBytes;
     private boolean full;
     private int checksToWait;
+    private long lastFreeBytes;
+    private int checksUntilCalm;
 
     /**
      * @param segmentBytes the size of a log segment, which the log allocates all at once
@@ -91,18 +125,28 @@ final class Reserve {
         // check() lowers this to 1, and grows the reserve only at 0, so the reserve does not grow
         // in this call.
         checksToWait = 2;
-        return check();
+        return check(0);
     }
 
-    /** Checks the disk, and enlarges or removes the reserve. */
-    Space check() throws IOException {
+    /**
+     * Checks the disk, and enlarges or removes the reserve.
+     *
+     * @param dataBytes the size of the node's files
+     */
+    Space check(long dataBytes) throws IOException {
         long size = volume.sizeBytes();
         if (size == 0) {
             return Space.UNLIMITED;
         }
         long wanted = wantedBytes(size);
         long free = volume.freeBytes();
-        long needed = wanted + Math.max(wanted, segmentBytes);
+        checksUntilCalm =
+                lastFreeBytes - free > FAST_FALL_BYTES
+                        ? CALM_CHECKS
+                        : Math.max(0, checksUntilCalm - 1);
+        lastFreeBytes = free;
+        long compaction = Math.min(COMPACTION_BYTES_MAX, dataBytes / DATA_DIVISOR);
+        long needed = wanted + Math.max(Math.max(wanted, compaction), segmentBytes);
         // Hysteresis: without it, a temporary file would switch writes off and on.
         needed += full ? wanted / 2 : 0;
         full = free < needed;
@@ -126,9 +170,12 @@ final class Reserve {
         try {
             long usable = volume.usableBytes();
             long reserved = volume.reservedBytes();
-            if (reserved > 0 && usable < least) {
+            if (reserved > 0 && checksUntilCalm == 0 && (full || usable < least)) {
                 volume.release();
-            } else if (checksToWait == 0 && reserved < wanted && usable - STEP_BYTES >= 2 * least) {
+            } else if (!full
+                    && checksToWait == 0
+                    && reserved < wanted
+                    && usable - STEP_BYTES >= 2 * least) {
                 reserve(Math.min(STEP_BYTES, wanted - reserved));
             }
         } catch (IOException e) {

@@ -1,6 +1,6 @@
 /**
- * Handles full disks: keeps a reserve of disk space, refuses writes, and transfers leadership to a
- * node with free space.
+ * Handles full disks: keeps a reserve of disk space, refuses writes that add data, transfers
+ * leadership to a node with free space, and turns deletions into free space.
  */
 @NullMarked
 package io.quorate.server.disk;

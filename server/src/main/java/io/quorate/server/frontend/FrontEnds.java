@@ -1,5 +1,6 @@
 package io.quorate.server.frontend;
 
+import io.quorate.admin.access.AdminAccess;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Member;
 import io.quorate.kv.protocol.ClientBudget;
@@ -11,6 +12,7 @@ import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.server.access.Gate;
 import io.quorate.server.admin.AdminService;
+import io.quorate.server.admin.Backups;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.FrontEndAddresses;
 import io.quorate.server.config.NodeConfig;
@@ -59,6 +61,7 @@ public final class FrontEnds implements NodeService {
             ClientBudget budget,
             CallPaths paths,
             Optional<AdminService> administration,
+            Backups backups,
             PeerDirectory peers,
             OpenPorts ports,
             HealthReports health,
@@ -70,7 +73,10 @@ public final class FrontEnds implements NodeService {
         this.credentials = credentials;
         this.budget = budget;
         this.paths = paths;
-        this.administration = administration.map(AdminService::calls);
+        this.administration =
+                administration.isEmpty() && config.admin() != AdminAccess.CLOSED
+                        ? Optional.of(backups.ofStandalone())
+                        : administration.map(AdminService::calls);
         this.peers = peers;
         this.ports = ports;
         this.health = health;

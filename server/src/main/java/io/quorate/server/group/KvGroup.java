@@ -13,6 +13,7 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.clock.DeadlineGate;
 import io.quorate.server.clock.TimeCorrection;
+import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.disk.DiskFullGuard;
@@ -114,7 +115,17 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
         this.programs = new ProgramCommands(config, engine, members, clocks, scheduler);
         this.missing = new MissingPrograms(engine, store, members, peers, scheduler);
         this.resumption = new StateResumption(config, engine, store, database, peers, scheduler);
-        this.disks = new DiskFullGuard(engine, database, node.disk(), peers, scheduler);
+        this.disks =
+                new DiskFullGuard(
+                        engine,
+                        database,
+                        store,
+                        new DiskFullGuard.NodeParts(
+                                node.disk(),
+                                peers,
+                                node.readers(),
+                                scheduler,
+                                config.mode() != DeploymentMode.STANDALONE));
         this.clientDatabase = config.faultInjection() ? withFaults(node, database) : database;
         this.watches =
                 new Watches(

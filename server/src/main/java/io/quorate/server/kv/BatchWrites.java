@@ -1,6 +1,8 @@
 package io.quorate.server.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.KvCommand;
@@ -235,7 +237,17 @@ public final class BatchWrites {
         return isAllowed
                 ? run(merged.encode(), Optional.empty())
                         .thenAccept(result -> distribute(writes, result))
+                        .exceptionallyCompose(failure -> separateIfDiskIsFull(writes, failure))
                 : proposeEachAlone(writes);
+    }
+
+    /** A full disk refuses an entry if any of its writes adds data. The others may still run. */
+    private CompletionStage<Void> separateIfDiskIsFull(List<Write> writes, Throwable failure) {
+        return writes.size() > 1
+                        && Failures.unwrap(failure) instanceof ConsensusException refused
+                        && refused.error() instanceof ConsensusError.DiskFull
+                ? proposeEachAlone(writes)
+                : CompletableFuture.failedStage(failure);
     }
 
     private CompletionStage<Void> proposeEachAlone(List<Write> writes) {

@@ -55,7 +55,7 @@ public final class ReplicatedDatabase implements KvDatabase {
     private final Executor watchers;
     private final LongSupplier clockMillis;
     private volatile @Nullable ConsensusError refusal;
-    private volatile Optional<ConsensusError> writesRefusal = Optional.empty();
+    private volatile Optional<WriteScreen> screen = Optional.empty();
 
     /**
      * Creates a database. Owns none of its parts.
@@ -89,12 +89,9 @@ public final class ReplicatedDatabase implements KvDatabase {
         refusal = error;
     }
 
-    /**
-     * Sets the error with which writes are refused while this node leads; empty to accept them
-     * again.
-     */
-    public void refuseWrites(Optional<ConsensusError> error) {
-        writesRefusal = error;
+    /** Sets the screen that writes must pass while this node leads; empty to accept all again. */
+    public void screenWrites(Optional<WriteScreen> newScreen) {
+        screen = newScreen;
     }
 
     /** Whether another node is known to lead, so that this one refuses writes. */
@@ -151,10 +148,6 @@ public final class ReplicatedDatabase implements KvDatabase {
             return CompletableFuture.failedStage(
                     new ConsensusError.NotLeader(leader).asException());
         }
-        Optional<ConsensusError> noWrites = writesRefusal;
-        if (noWrites.isPresent() && engine.status().leading()) {
-            return CompletableFuture.failedStage(noWrites.get().asException());
-        }
         KvCommand command = new KvCommand(action, session, clockMillis.getAsLong());
         Bytes encoded;
         try {
@@ -162,13 +155,20 @@ public final class ReplicatedDatabase implements KvDatabase {
         } catch (KvException e) {
             return CompletableFuture.failedStage(e);
         }
-        return engine.propose(encoded)
+        return proposeIfAdmitted(command, encoded)
                 .thenApply(
                         result -> {
                             KvOutcome outcome = outcome(result);
                             return answer.apply(
                                     session.isPresent() ? Outcomes.inSession(outcome) : outcome);
                         });
+    }
+
+    private CompletionStage<ProposalResult> proposeIfAdmitted(KvCommand command, Bytes encoded) {
+        Optional<WriteScreen> present = screen;
+        return present.isPresent() && engine.status().leading()
+                ? present.get().pass(command, encoded.size(), () -> engine.propose(encoded))
+                : engine.propose(encoded);
     }
 
     @Override

@@ -212,6 +212,16 @@ public final class PeerDirectory {
         return recent(peer).filter(NodeInfo::hasDiskFull).map(NodeInfo::getDiskFull);
     }
 
+    /** Whether a peer has recently reported that it has no space even for deletions. */
+    public boolean isDiskExhausted(NodeId peer) {
+        return recent(peer).filter(NodeInfo::getDiskExhausted).isPresent();
+    }
+
+    /** Whether a peer has recently reported that writes could fill its disk within seconds. */
+    public boolean isDiskTight(NodeId peer) {
+        return recent(peer).filter(NodeInfo::getDiskTight).isPresent();
+    }
+
     /** Whether a peer has recently reported a problem that needs an operator's attention. */
     public boolean needsPerson(NodeId peer) {
         return recent(peer).filter(NodeInfo::getNeedsPerson).isPresent();

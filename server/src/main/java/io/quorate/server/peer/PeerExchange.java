@@ -114,7 +114,7 @@ public final class PeerExchange implements NodeService {
             List<PeerLink> links = transport.links();
             polls.keySet().retainAll(links.stream().map(PeerLink::peer).toList());
             links.forEach(this::poll);
-            settled = links.stream().allMatch(link -> link.connected() && !pollsOf(link).isNew());
+            settled = links.stream().allMatch(link -> link.connected() && !isUrgent(link));
         } finally {
             scheduler.after(settled ? PERIOD_MILLIS : SHORT_PERIOD_MILLIS, this::pollAll);
         }
@@ -127,12 +127,17 @@ public final class PeerExchange implements NodeService {
         }
         Polls peer = pollsOf(link);
         long sinceMillis = TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - peer.sentNanos);
-        if (peer.isNew() || sinceMillis >= PERIOD_MILLIS - SHORT_PERIOD_MILLIS / 2) {
+        if (isUrgent(link) || sinceMillis >= PERIOD_MILLIS - SHORT_PERIOD_MILLIS / 2) {
             if (!peer.answered && peer.sent > 0) {
                 legacy.poll(link);
             }
             request(link.peer(), peer);
         }
+    }
+
+    /** A peer whose disk is about to be full is polled as often as a new one. */
+    private boolean isUrgent(PeerLink link) {
+        return pollsOf(link).isNew() || directory.isDiskTight(link.peer());
     }
 
     private Polls pollsOf(PeerLink link) {

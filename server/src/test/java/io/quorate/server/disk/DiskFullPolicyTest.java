@@ -23,7 +23,7 @@ class DiskFullPolicyTest {
     private static DiskFullPolicy led(String quorum, Disk... disks) {
         List<Voter> voters = new ArrayList<>();
         for (Disk disk : disks) {
-            voters.add(new Voter(NodeId.of(voters.size() + 1), disk));
+            voters.add(new Voter(NodeId.of(voters.size() + 1), disk, true));
         }
         return DiskFullPolicy.of(NodeId.of(1), voters, quorum, NodeId::value);
     }
@@ -50,7 +50,7 @@ class DiskFullPolicyTest {
     void writesAreRefusedIfNoMajorityCanKeepThem() {
         DiskFullPolicy writers = led(Disk.HAS_SPACE, Disk.FULL, Disk.FULL);
         assertThat(writers.successor()).isEmpty();
-        assertThat(writers.refusal())
+        assertThat(writers.refusal().map(DiskFullPolicy.Refusal::error))
                 .get()
                 .isInstanceOfSatisfying(
                         ConsensusError.DiskFull.class,
@@ -101,5 +101,26 @@ class DiskFullPolicyTest {
                                 .toArray(Disk[]::new));
         assertThat(policy.refusal().isPresent()).isEqualTo(expected.equals("refuses"));
         assertThat(policy.successor().isPresent()).isEqualTo(expected.equals("transfers"));
+    }
+
+    @Test
+    void deletionsGoOnWhileAQuorumIsNotExhausted() {
+        assertThat(allowsDeletions(led(Disk.FULL))).isTrue();
+        assertThat(allowsDeletions(led(Disk.FULL, Disk.FULL, Disk.EXHAUSTED))).isTrue();
+        assertThat(allowsDeletions(led(Disk.HAS_SPACE, Disk.FULL, Disk.DOWN))).isTrue();
+        assertThat(allowsDeletions(led(Disk.EXHAUSTED))).isFalse();
+        assertThat(allowsDeletions(led(Disk.HAS_SPACE, Disk.EXHAUSTED, Disk.EXHAUSTED))).isFalse();
+        assertThat(allowsDeletions(led(Disk.FULL, Disk.EXHAUSTED, Disk.DOWN))).isFalse();
+    }
+
+    private static boolean allowsDeletions(DiskFullPolicy policy) {
+        return policy.refusal().orElseThrow().allowsDeletions();
+    }
+
+    @Test
+    void anExhaustedLeaderLetsANodeLeadThatCanDelete() {
+        DiskFullPolicy policy = led(Disk.EXHAUSTED, Disk.FULL, Disk.FULL);
+        assertThat(policy.successor()).contains(NodeId.of(3));
+        assertThat(allowsDeletions(policy)).isFalse();
     }
 }

@@ -67,19 +67,19 @@ class ReserveTest {
 
     private static Space settle(Reserve reserve) throws IOException {
         for (int i = 0; i < 100; i++) {
-            reserve.check();
+            reserve.check(0);
         }
-        return reserve.check();
+        return reserve.check(0);
     }
 
     @Test
     void nodeThatStopsWhileItsReserveGrowsKeepsIt() throws IOException {
         FakeVolume large = new FakeVolume(10_000 * MIB);
         Reserve growing = new Reserve(large, SEGMENT);
-        growing.check();
+        growing.check(0);
         Thread.currentThread().interrupt();
         try {
-            growing.check();
+            growing.check(0);
         } finally {
             Thread.interrupted();
         }
@@ -92,7 +92,7 @@ class ReserveTest {
         Reserve reserve = new Reserve(disk, SEGMENT);
         assertThat(reserve.open().full()).isFalse();
         assertThat(disk.kept).isZero();
-        reserve.check();
+        reserve.check(0);
         assertThat(disk.kept).isPositive();
     }
 
@@ -107,16 +107,28 @@ class ReserveTest {
     }
 
     @Test
-    void writesEndWhileTheReserveIsStillWhole() throws IOException {
+    void writesEndWhileTheWholeReserveIsLeftForDeletions() throws IOException {
         FakeVolume disk = new FakeVolume(100_000 * MIB);
         Reserve reserve = new Reserve(disk, SEGMENT);
         settle(reserve);
         disk.others = disk.size - 2_000 * MIB;
-        assertThat(reserve.check().low()).isTrue();
-        assertThat(reserve.check().full()).isFalse();
+        assertThat(reserve.check(0).low()).isTrue();
+        assertThat(reserve.check(0).full()).isFalse();
         disk.others = disk.size - 255 * MIB;
-        assertThat(reserve.check().full()).isTrue();
-        assertThat(disk.kept).isEqualTo(128 * MIB);
+        assertThat(reserve.check(0).full()).isTrue();
+        assertThat(settle(reserve).exhausted()).isFalse();
+        assertThat(disk.usableBytes()).isEqualTo(255 * MIB);
+        assertThat(disk.kept).isZero();
+        disk.others = disk.size - 31 * MIB;
+        assertThat(reserve.check(0).exhausted()).isTrue();
+    }
+
+    @Test
+    void aLargeStoreKeepsRoomForItsCompactions() throws IOException {
+        FakeVolume disk = new FakeVolume(100_000 * MIB);
+        disk.others = disk.size - 1_000 * MIB;
+        assertThat(new Reserve(disk, SEGMENT).check(1_000 * MIB).full()).isFalse();
+        assertThat(new Reserve(disk, SEGMENT).check(50_000 * MIB).full()).isTrue();
     }
 
     @Test
@@ -125,11 +137,11 @@ class ReserveTest {
         Reserve reserve = new Reserve(disk, SEGMENT);
         settle(reserve);
         disk.others = disk.size - disk.kept;
-        assertThat(reserve.check().full()).isTrue();
-        assertThat(disk.usableBytes()).isEqualTo(128 * MIB);
+        assertThat(reserve.check(0).full()).isTrue();
         assertThat(settle(reserve).full()).isTrue();
+        assertThat(disk.usableBytes()).isEqualTo(128 * MIB);
         disk.others = 0;
-        assertThat(reserve.check().full()).isFalse();
+        assertThat(reserve.check(0).full()).isFalse();
         settle(reserve);
         assertThat(disk.kept).isEqualTo(128 * MIB);
     }
@@ -170,11 +182,12 @@ class ReserveTest {
                 Reserve reserve = new Reserve(disk, segment * MIB);
                 settle(reserve);
                 for (disk.others = 0; disk.others < disk.size; disk.others += 10 * MIB) {
-                    boolean full = reserve.check().full();
+                    boolean full = reserve.check(0).full();
                     assertThat(full || disk.usableBytes() >= segment * MIB)
                             .as("%d of %d MiB, segments of %d", disk.others / MIB, size, segment)
                             .isTrue();
                 }
+                settle(reserve);
                 assertThat(disk.kept).isZero();
             }
         }
@@ -189,6 +202,20 @@ class ReserveTest {
         assertThat(disk.kept).isZero();
         assertThat(disk.failures).isOne();
         disk.others = disk.size;
-        assertThat(reserve.check().full()).isTrue();
+        assertThat(reserve.check(0).full()).isTrue();
+    }
+
+    @Test
+    void aProgramThatWritesUntilTheDiskIsFullDoesNotGetTheReserve() throws IOException {
+        FakeVolume disk = new FakeVolume(2_000 * MIB);
+        Reserve reserve = new Reserve(disk, SEGMENT);
+        settle(reserve);
+        while (disk.usableBytes() > 0) {
+            disk.others += Math.min(5 * MIB, disk.usableBytes());
+            reserve.check(0);
+        }
+
+        assertThat(settle(reserve).exhausted()).isFalse();
+        assertThat(disk.usableBytes()).isEqualTo(128 * MIB);
     }
 }

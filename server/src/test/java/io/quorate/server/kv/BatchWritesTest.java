@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.api.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.Decision;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
@@ -297,5 +298,31 @@ class BatchWritesTest {
         assertThat(write(follower.restarted(), request).join())
                 .isEqualTo("OUTCOME_UNKNOWN, unknown, final");
         assertThat(write(leader, firstOfNewSession("b")).join()).isEqualTo("2");
+    }
+
+    @Test
+    void aFullDiskRefusesOnlyTheMergedWriteThatAddsData() {
+        leader.database.screenWrites(
+                Optional.of(
+                        new WriteScreen() {
+                            @Override
+                            public <T> CompletionStage<T> pass(
+                                    KvCommand command,
+                                    int bytes,
+                                    Supplier<CompletionStage<T>> proposal) {
+                                return command.action() instanceof KvCommand.Run run
+                                                && run.arguments()
+                                                        .get(run.arguments().size() - 1)
+                                                        .toUtf8()
+                                                        .contains("+")
+                                        ? CompletableFuture.failedStage(
+                                                new ConsensusError.DiskFull("no space")
+                                                        .asException())
+                                        : proposal.get();
+                            }
+                        }));
+
+        assertThat(together(firstOfNewSession("a"), firstOfNewSession("+"), firstOfNewSession("b")))
+                .containsExactly("1", "DISK_FULL", "2");
     }
 }

@@ -46,12 +46,25 @@ public final class TestNodes implements AutoCloseable {
     /** A node on its own that serves its pages at {@code http}. */
     static TestNodes standalone(Path directory, String store, String listen, String http)
             throws IOException {
+        return standalone(directory, store, listen, http, "closed");
+    }
+
+    /** A node on its own that operators on this machine may call. */
+    public static TestNodes standaloneForOperators(Path directory) throws IOException {
+        return standalone(directory, "rocksdb", "localhost:0", "off", "local");
+    }
+
+    private static TestNodes standalone(
+            Path directory, String store, String listen, String http, String admin)
+            throws IOException {
         Path file = directory.resolve("standalone.toml");
         java.nio.file.Files.writeString(
                 file,
                 "[deployment]\nmode = \"standalone\"\n[kv]\nstore = \""
                         + store
-                        + "\"\n[server]\nlisten = \""
+                        + "\"\n[server]\nadmin = \""
+                        + admin
+                        + "\"\nlisten = \""
                         + listen
                         + "\"\nthrift_listen = \"localhost:0\"\ndata_dir = \""
                         + directory.resolve("data")

@@ -67,6 +67,9 @@ final class ServerWorld implements SimServer {
 
         @Override
         public Bytes run(ProgramContext context, List<Bytes> arguments) {
+            // Writes something, so that full disks refuse the call.
+            context.plainTable("calls")
+                    .put(Bytes.utf8("last"), Bytes.utf8("%020d".formatted(context.version())));
             context.wakeAt(context.timeMillis() + 300);
             return Bytes.utf8(Integer.toString(version));
         }

@@ -127,10 +127,16 @@ final class Batcher {
                     batch.size(),
                     why.getMessage());
             batch.abandon();
-        } else if (why.getCode().startsWith(KvErrorCode.INVALID) && batch.size() > 1) {
+        } else if (mayBeDueToOneJob(why) && batch.size() > 1) {
             batch.split();
         } else {
             batch.refuse(error);
         }
+    }
+
+    /** One job may exceed a limit, or be the only one that adds data to a full disk. */
+    private static boolean mayBeDueToOneJob(ErrorDetail why) {
+        return why.getCode().startsWith(KvErrorCode.INVALID)
+                || why.getCode().equals(KvErrorCode.DISK_FULL);
     }
 }

@@ -1,0 +1,69 @@
+package io.quorate.server.admin;
+
+import io.quorate.admin.service.BackupSender;
+import io.quorate.admin.service.Transfers;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.Member;
+import io.quorate.api.ReadMode;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.BackupTaker;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.kv.Failures;
+import io.quorate.server.kv.MethodTable;
+import io.quorate.server.kv.ReplicatedDatabase;
+import jakarta.inject.Singleton;
+
+/** Sends backups of this node's state, in a cluster or standalone. */
+@Singleton
+public final class Backups {
+
+    private final BackupTaker taker;
+    private final StateSender sender;
+    private final Transfers.Limit limit = BackupSender.newLimit();
+
+    Backups(
+            NodeConfig config,
+            ConsensusEngine engine,
+            VersionedStore store,
+            ReplicatedDatabase database,
+            StateSender sender) {
+        this.sender = sender;
+        this.taker =
+                BackupTaker.ofServer(
+                        BackupOrigin.ofServer(config.cluster(), config.self()),
+                        config.dataDirectory(),
+                        engine,
+                        () -> database.readVersion(ReadMode.LINEARIZABLE),
+                        store::view);
+    }
+
+    void addTo(MethodTable table) {
+        table.onStream(
+                KvMethod.BACKUP,
+                (request, sink) ->
+                        sender.begin(
+                                limit, sink, table.failures(), new BackupSender(taker, request)));
+    }
+
+    /** The calls of operators at a standalone node, which has nothing else to administer. */
+    public KvService ofStandalone() {
+        MethodTable table = new MethodTable(new Failures(Member::clientAddress));
+        for (KvMethod<?, ?> method : KvMethod.administration()) {
+            table.onCall(
+                    method,
+                    request -> {
+                        throw KvFailure.answer(
+                                KvErrorCode.UNIMPLEMENTED,
+                                "the server at this address takes no calls of operators but backups",
+                                false);
+                    });
+        }
+        addTo(table);
+        return table;
+    }
+}

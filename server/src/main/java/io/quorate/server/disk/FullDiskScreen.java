@@ -1,0 +1,114 @@
+package io.quorate.server.disk;
+
+import com.google.common.util.concurrent.MoreExecutors;
+import io.quorate.api.ConsensusError;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.state.SpaceEffect;
+import io.quorate.server.kv.HistoryRelease;
+import io.quorate.server.kv.WriteScreen;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Lets through the commands that lead out of a full disk. It tries each command before it is
+ * proposed, so one that adds data takes no space even in the log. Commands that free nothing share
+ * an allowance of log space, so that a flood of them leaves the reserve to those that do.
+ */
+final class FullDiskScreen implements WriteScreen {
+
+    static final long ALLOWANCE_BYTES = 8 << 20;
+
+    /** What a command takes in the log beside its own bytes, if it has a sector to itself. */
+    private static final int ENTRY_BYTES = 512;
+
+    /** A client needs a session to delete, so sessions still open this often without allowance. */
+    static final long SESSION_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final Function<KvCommand, SpaceEffect> trial;
+    private final Runnable onRemoval;
+    private final LongSupplier nanoTime;
+
+    /** Runs one trial at a time, so that commands keep their order. */
+    private final Executor trials;
+
+    private volatile DiskFullPolicy.Refusal refusal = new DiskFullPolicy.Refusal("", false);
+    private long allowance = ALLOWANCE_BYTES;
+    private long sessionNanos;
+
+    /**
+     * @param onRemoval runs for each command that frees space
+     */
+    FullDiskScreen(
+            Function<KvCommand, SpaceEffect> trial,
+            Runnable onRemoval,
+            Executor readers,
+            LongSupplier nanoTime) {
+        this.trial = trial;
+        this.onRemoval = onRemoval;
+        this.trials = MoreExecutors.newSequentialExecutor(readers);
+        this.nanoTime = nanoTime;
+        this.sessionNanos = nanoTime.getAsLong() - SESSION_PAUSE_NANOS;
+    }
+
+    void refuseWith(DiskFullPolicy.Refusal newest) {
+        refusal = newest;
+    }
+
+    /** Call it when the log has given back the space that earlier commands took. */
+    synchronized void renewAllowance() {
+        allowance = ALLOWANCE_BYTES;
+    }
+
+    @Override
+    public <T> CompletionStage<T> pass(
+            KvCommand command, int bytes, Supplier<CompletionStage<T>> proposal) {
+        DiskFullPolicy.Refusal now = refusal;
+        if (!now.allowsDeletions()) {
+            return CompletableFuture.failedStage(now.error().asException());
+        }
+        if (command.action().equals(HistoryRelease.NO_OP) && command.session().isEmpty()) {
+            return proposal.get();
+        }
+        return CompletableFuture.completedFuture(command)
+                .thenComposeAsync(
+                        same -> {
+                            admit(command, bytes, now);
+                            return proposal.get();
+                        },
+                        trials);
+    }
+
+    private void admit(KvCommand command, int bytes, DiskFullPolicy.Refusal now) {
+        SpaceEffect effect = trial.apply(command);
+        if (effect == SpaceEffect.ADDS) {
+            throw now.error().asException();
+        } else if (effect == SpaceEffect.FREES) {
+            onRemoval.run();
+        } else if (effect == SpaceEffect.NONE && !spend(bytes + (long) ENTRY_BYTES)) {
+            if (!(command.action() instanceof KvCommand.OpenSession)) {
+                throw now.ofUselessWrite().asException();
+            }
+            admitSession();
+        }
+    }
+
+    private synchronized boolean spend(long bytes) {
+        boolean fits = bytes <= allowance;
+        allowance -= fits ? bytes : 0;
+        return fits;
+    }
+
+    private synchronized void admitSession() {
+        long now = nanoTime.getAsLong();
+        if (now - sessionNanos < SESSION_PAUSE_NANOS) {
+            throw new ConsensusError.Overloaded("new sessions at a time on full disks", 1)
+                    .asException();
+        }
+        sessionNanos = now;
+    }
+}

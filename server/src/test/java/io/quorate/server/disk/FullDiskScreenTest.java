@@ -1,0 +1,84 @@
+package io.quorate.server.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.state.SpaceEffect;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class FullDiskScreenTest {
+
+    private static final String PROPOSED = "proposed";
+    private static final KvCommand.Action OPEN = new KvCommand.OpenSession(1_000);
+
+    private SpaceEffect effect = SpaceEffect.NONE;
+    private long nanos;
+    private int removals;
+    private final FullDiskScreen screen =
+            new FullDiskScreen(command -> effect, () -> removals++, Runnable::run, () -> nanos);
+
+    @BeforeEach
+    void fill() {
+        screen.refuseWith(new DiskFullPolicy.Refusal("node 1 has", true));
+    }
+
+    private String pass(SpaceEffect ofCommand) {
+        return pass(ofCommand, new KvCommand.Tick());
+    }
+
+    private String pass(SpaceEffect ofCommand, KvCommand.Action action) {
+        effect = ofCommand;
+        return screen.pass(
+                        new KvCommand(action, Optional.empty(), 0),
+                        512,
+                        () -> CompletableFuture.completedFuture(PROPOSED))
+                .exceptionally(Throwable::getMessage)
+                .toCompletableFuture()
+                .join();
+    }
+
+    private void flood() {
+        for (long i = 0; i < FullDiskScreen.ALLOWANCE_BYTES / 1_024; i++) {
+            assertThat(pass(SpaceEffect.NONE)).isEqualTo(PROPOSED);
+        }
+    }
+
+    @Test
+    void aWriteThatAddsDataGetsAnErrorThatNamesTheWayOut() {
+        assertThat(pass(SpaceEffect.ADDS))
+                .contains("disk full", "deletions and backups still work");
+        assertThat(pass(SpaceEffect.FREES)).isEqualTo(PROPOSED);
+        assertThat(removals).isOne();
+    }
+
+    @Test
+    void aFloodThatFreesNothingEndsWhileDeletionsGoOn() {
+        flood();
+
+        assertThat(pass(SpaceEffect.NONE)).contains("writes that free nothing");
+        assertThat(pass(SpaceEffect.FREES)).isEqualTo(PROPOSED);
+        assertThat(pass(SpaceEffect.UPKEEP)).isEqualTo(PROPOSED);
+        screen.renewAllowance();
+        assertThat(pass(SpaceEffect.NONE)).isEqualTo(PROPOSED);
+    }
+
+    @Test
+    void sessionsOpenSlowlyAfterAFlood() {
+        flood();
+
+        assertThat(pass(SpaceEffect.NONE, OPEN)).isEqualTo(PROPOSED);
+        assertThat(pass(SpaceEffect.NONE, OPEN)).contains("new sessions");
+        nanos += FullDiskScreen.SESSION_PAUSE_NANOS;
+        assertThat(pass(SpaceEffect.NONE, OPEN)).isEqualTo(PROPOSED);
+    }
+
+    @Test
+    void anExhaustedDiskTakesNothing() {
+        screen.refuseWith(new DiskFullPolicy.Refusal("node 1 has", false));
+
+        assertThat(pass(SpaceEffect.FREES)).contains("not even for deletions");
+    }
+}
