@@ -44,11 +44,6 @@ final class FileSnapshotStore implements SnapshotStore {
     private @Nullable IncomingSnapshot reception;
     private volatile @Nullable SnapshotExport export;
 
-    /**
-     * While this node writes a snapshot of its own, half of the space that was free at the start.
-     */
-    private volatile long keptBytes = Long.MAX_VALUE;
-
     private long lastNumber;
     private volatile boolean isDamaged;
     private boolean closed;
