@@ -21,6 +21,14 @@ final class Backlog {
     /** The number of bytes left to send. Only the event loop writes it; any thread may read it. */
     private final AtomicLong bytes = new AtomicLong();
 
+    /**
+     * The frames that belong to large replies, the oldest first, and their size. Any thread may
+     * read that.
+     */
+    private final Deque<Frame> ofLargeReplies = new ArrayDeque<>(0);
+
+    private final AtomicLong largeReplyBytes = new AtomicLong();
+
     /** The number of bytes of the first frame that have been sent. */
     private int offset;
 
@@ -44,6 +52,17 @@ final class Backlog {
         bytes.lazySet(bytes.get() + frame.bytes().size());
     }
 
+    void addOfLargeReply(Frame frame) {
+        largeReplyBytes.addAndGet(frame.bytes().size());
+        ofLargeReplies.add(frame);
+        add(frame);
+    }
+
+    /** The part of {@link #bytes} that belongs to large replies, or slightly more. */
+    long largeReplyBytes() {
+        return largeReplyBytes.get();
+    }
+
     /** Moves the first {@code count} bytes into a buffer. */
     void moveTo(ByteBuf out, int count) {
         int left = count;
@@ -54,6 +73,9 @@ final class Backlog {
             left -= piece;
             offset += piece;
             if (offset == first.size()) {
+                if (frames.getFirst().equals(ofLargeReplies.peek())) {
+                    largeReplyBytes.addAndGet(-ofLargeReplies.remove().bytes().size());
+                }
                 frames.removeFirst().release();
                 offset = 0;
             }
@@ -66,5 +88,7 @@ final class Backlog {
         frames.clear();
         offset = 0;
         bytes.set(0);
+        ofLargeReplies.clear();
+        largeReplyBytes.set(0);
     }
 }

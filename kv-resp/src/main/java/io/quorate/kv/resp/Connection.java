@@ -206,7 +206,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
         if (pieces != null) {
             Stream.concat(pieces.stream(), Stream.of(reply))
                     .filter(piece -> !piece.isEmpty())
-                    .forEach(piece -> backlog.add(new Frame(piece, largeReplies)));
+                    .forEach(piece -> backlog.addOfLargeReply(new Frame(piece, largeReplies)));
             return true;
         }
         if (!backlog.isEmpty()) {
@@ -263,7 +263,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
 
     @Override
     public long backlogBytes() {
-        return backlog.bytes();
+        return Math.max(0, backlog.bytes() - backlog.largeReplyBytes());
     }
 
     @Override
@@ -387,6 +387,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
             } else if (heldBack && input.isFull() && client.idleSeconds() >= DEADLOCK_SECONDS) {
                 refuseRestOfPipeline();
             } else {
+                if (heldBack
+                        && !channel.config()
+                                .isAutoRead()) { // Another connection may have freed the memory for
+                    // queued requests.
+                    advance();
+                }
                 client.checkWhileWaiting();
             }
         }

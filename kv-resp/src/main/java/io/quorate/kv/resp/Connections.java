@@ -47,7 +47,7 @@ final class Connections {
                         () -> loopOfWaiters.ticker().nanoTime());
         this.gate = new LargeGate(memory::hasRoomForLargeReply);
 
-        Batchers batchers = Batchers.settling(node, loopOfWaiters);
+        Batchers batchers = Batchers.settling(node, loopOfWaiters, gate);
         Enrolment enrolment = new Enrolment(node, loopOfWaiters, batchers);
         Waiters waiters = new Waiters(node, loopOfWaiters, batchers, enrolment);
         SubscriberCounts counts = new SubscriberCounts(enrolment);

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests and replies that do not fit into one call of the program. */
 class LargeCommandsTest {
@@ -279,6 +281,54 @@ class LargeCommandsTest {
             replies.append(sender.replies().replace("v".repeat(3_000), ""));
         }
         assertThat(replies).endsWith("kv.call_bytes_max").doesNotContain("OK");
+    }
+
+    @Test
+    void aLongPipelineGoesOnWhenAnotherOneHasFreedTheMemory() {
+        TestFrontEnd small = new TestFrontEnd(MIB);
+        List<Peer> senders = List.of(small.connect(), small.connect());
+        senders.get(0).ask("set k " + "v".repeat(3_000));
+        for (Peer sender : senders) {
+            sender.reads = false;
+            while (sender.channel.config().isAutoRead()) {
+                sender.sendPart("get k\r\n".repeat(5_000)).replies();
+            }
+        }
+        senders.forEach(sender -> sender.idle(4));
+        assertThat(senders).allMatch(sender -> sender.channel.config().isAutoRead());
+    }
+
+    @Test
+    void aLargeReplyIsNoBacklogOfMessages() {
+        fillQueue(9);
+        client.ask("hello 3", "subscribe c");
+        client.reads = false;
+        client.ask("lrange q 0 -1");
+        other.ask("publish c hi");
+
+        client.reads = true;
+        assertThat(client.replies().substring(9 * MIB)).endsWith("message $1 c $2 hi");
+    }
+
+    @Test
+    void largeRepliesOfTheNodeItselfCountAsBuffers() {
+        TestFrontEnd roomy = new TestFrontEnd(20 * MIB, 20 * MIB); Peer echoer = roomy.connect();
+        echoer.reads = false;
+        echoer.ask(request("echo", "x".repeat(9 * MIB)));
+        assertThat(roomy.buffers.heldBytes()).isGreaterThan(8 * MIB);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "return redis.call('lcs', 'none', 'b')",
+                "redis.call('rpush', 'l', 'b') local t = {} for i = 1, 300 do t[i] = ('x'):rep(1e5) .. i end return redis.call('sort', 'l', 'by', '*', 'alpha')",
+                "local t = {} for i = 1, 500 do t[i] = ('x'):rep(1e5) .. i end return #redis.call('get', 'b')"
+            })
+    void whatACommandHoldsCountsTowardsItsScript(String script) {
+        client.ask("setbit b 160000000 1");
+        assertThat(client.ask(request("eval", script, "0")))
+                .matches("-ERR the (script|command) needs more .*kv.call_bytes_max");
     }
 
     /** Reads until nothing more comes, and returns the size of the replies' headers. */

@@ -57,6 +57,11 @@ public record CallLimits(int bytesMax, long stepsMax, int valueBytesMax) {
 
     /** The error of a request of which {@code what} does not fit into {@link #bytesMax}. */
     public KvException tooLarge(String what) {
+        return tooLarge(what, bytesMax);
+    }
+
+    /** As {@link #tooLarge(String)}, for a limit that has a minimum above {@link #bytesMax}. */
+    public static KvException tooLarge(String what, long bytesMax) {
         return new KvException(
                 new KvError.Invalid(
                         what

@@ -56,11 +56,7 @@ final class MathLibrary {
     }
 
     private static Builtin.Body rounded(Builtin.Body withFix, Builtin.Body withoutFix) {
-        return call -> {
-            boolean hasFix = call.machine().has(LuaFix.ROUNDED_POWERS);
-            call.budget().step(hasFix ? RoundedMath.STEPS : 0);
-            return (hasFix ? withFix : withoutFix).run(call);
-        };
+        return call -> (call.machine().has(LuaFix.ROUNDED_POWERS) ? withFix : withoutFix).run(call);
     }
 
     private static Builtin.Body unary(DoubleUnaryOperator function) {

@@ -82,6 +82,16 @@ public final class Budget {
         stepOver(bytes);
     }
 
+    /** Throws unless this much more memory would fit, for what the host holds during a call. */
+    public void requireRoom(long bytes) {
+        if (usedBytes + bytes > bytesMax) {
+            takeCensus();
+        }
+        if (usedBytes + bytes > bytesMax) {
+            throw new MemoryLimitException(bytesMax);
+        }
+    }
+
     public void allocateString(long length) {
         allocate(stringBytes(length));
     }

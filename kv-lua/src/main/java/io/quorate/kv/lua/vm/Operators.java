@@ -89,12 +89,11 @@ public final class Operators {
         Double a = Values.asNumber(left, budget);
         Double b = Values.asNumber(right, budget);
         if (a != null && b != null) {
-            if (op == Op.POWER && machine.has(LuaFix.ROUNDED_POWERS)) {
-                budget.step(RoundedMath.STEPS);
-                return RoundedMath.pow(a, b);
-            }
+
             budget.step(op == Op.POWER ? POWER_STEPS : 0);
-            return compute(op, a, b);
+            return op == Op.POWER && machine.has(LuaFix.ROUNDED_POWERS)
+                    ? RoundedMath.pow(a, b)
+                    : compute(op, a, b);
         }
         Object handler = eitherMetamethod(left, right, metamethodName(op));
         if (handler == NIL) {

@@ -1,5 +1,8 @@
 package io.quorate.kv.lua.vm;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Powers and logarithms, rounded to the nearest double, as glibc nearly always does. {@link
  * StrictMath} can be off by one unit in the last place, so that {@code 10^-5} is not {@code
@@ -8,15 +11,13 @@ package io.quorate.kv.lua.vm;
  */
 public final class RoundedMath {
 
-    /** The work of one call. */
-    public static final int STEPS = 512;
-
     /** Outside of this magnitude, the low half of a {@link Wide} could underflow or overflow. */
     private static final double MAGNITUDE_MAX = 0x1p900;
 
     private static final int WHOLE_EXPONENT_MAX = 1_024;
     private static final int SERIES_TERMS = 22;
     private static final Wide ONE = new Wide(1, 0);
+    private static final List<Wide> SERIES = inverseFactorials();
     private static final Wide LOG_OF_TWO = new Wide(0x1.62e42fefa39efp-1, 0x1.abc9e3b39803fp-56);
 
     /** The exact sum of two doubles, of which {@code high} is that sum rounded. */
@@ -35,8 +36,26 @@ public final class RoundedMath {
 
         Wide times(Wide other) {
             double rounded = high * other.high;
-            double error = Math.fma(high, other.high, -rounded);
+            double upper = upperHalf(high);
+            double lower = high - upper;
+            double otherUpper = upperHalf(other.high);
+            double otherLower = other.high - otherUpper;
+            double error =
+                    upper * otherUpper
+                            - rounded
+                            + upper * otherLower
+                            + lower * otherUpper
+                            + lower * otherLower;
             return sum(rounded, error + (high * other.low + low * other.high));
+        }
+
+        /**
+         * The first 26 bits, so that products of halves are exact. {@link Math#fma} is slow on some
+         * processors.
+         */
+        private static double upperHalf(double number) {
+            double scaled = number * (0x1p27 + 1);
+            return scaled - (scaled - number);
         }
 
         Wide times(double factor) {
@@ -50,6 +69,14 @@ public final class RoundedMath {
     }
 
     private RoundedMath() {}
+
+    private static List<Wide> inverseFactorials() {
+        List<Wide> inverses = new ArrayList<>(List.of(ONE));
+        for (int term = 1; term <= SERIES_TERMS; term++) {
+            inverses.add(inverses.get(term - 1).over(new Wide(term, 0)));
+        }
+        return List.copyOf(inverses);
+    }
 
     public static double pow(double base, double exponent) {
         double estimate = Operators.power(base, exponent);
@@ -88,9 +115,9 @@ public final class RoundedMath {
     private static Wide wideExp(Wide exponent) {
         int twos = (int) Math.rint(exponent.high / LOG_OF_TWO.high);
         Wide rest = exponent.plus(LOG_OF_TWO.times(-twos));
-        Wide series = ONE;
-        for (int term = SERIES_TERMS; term > 0; term--) {
-            series = ONE.plus(series.times(rest).over(new Wide(term, 0)));
+        Wide series = SERIES.get(SERIES_TERMS);
+        for (int term = SERIES_TERMS - 1; term >= 0; term--) {
+            series = SERIES.get(term).plus(series.times(rest));
         }
         return series.times(Math.scalb(1.0, twos));
     }

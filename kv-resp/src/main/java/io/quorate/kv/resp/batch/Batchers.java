@@ -36,9 +36,8 @@ public final class Batchers {
      * not lost in an outage. See {@link ProgramCalls#settling}. Their writes are not merged, so
      * that the state keeps each reply.
      */
-    public static Batchers settling(KvNode node, EventExecutor executor) {
-        return new Batchers(
-                node, node.service(), executor, new LargeGate(() -> true), ProgramCalls::settling);
+    public static Batchers settling(KvNode node, EventExecutor executor, LargeGate gate) {
+        return new Batchers(node, node.service(), executor, gate.beside(), ProgramCalls::settling);
     }
 
     private Batchers(

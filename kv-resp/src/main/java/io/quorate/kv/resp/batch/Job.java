@@ -161,7 +161,9 @@ public final class Job {
      * Sets the reply of a {@link #deferred} job. The caller must then advance the job's pipeline.
      */
     public void answer(Bytes answer) {
-        reply = answer;
+        boolean isLarge = answer.size() > ProgramContext.REPLY_BYTES_MAX;
+        pieces = isLarge ? List.of(answer) : null;
+        reply = isLarge ? Bytes.EMPTY : answer;
     }
 
     /**
@@ -257,14 +259,7 @@ public final class Job {
 
     /** The pieces of a large reply that is ready; otherwise null. */
     @Nullable List<Bytes> largeReply() {
-        if (silent || reply == null) {
-            return null;
-        }
-        if (reply.size() > ProgramContext.REPLY_BYTES_MAX) {
-            pieces = List.of(reply);
-            reply = Bytes.EMPTY;
-        }
-        return pieces;
+        return silent ? null : pieces;
     }
 
     boolean isBarrier() {

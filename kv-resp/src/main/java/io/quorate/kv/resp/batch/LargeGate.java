@@ -16,6 +16,11 @@ public final class LargeGate {
         this.hasRoom = hasRoom;
     }
 
+    /** A gate for a second command at a time, which waits for the same memory. */
+    LargeGate beside() {
+        return new LargeGate(hasRoom);
+    }
+
     boolean tryEnter() {
         return hasRoom.getAsBoolean() && isTaken.compareAndSet(false, true);
     }

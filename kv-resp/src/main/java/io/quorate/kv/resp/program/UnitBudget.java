@@ -4,6 +4,8 @@ import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.Work;
 import io.quorate.kv.resp.program.data.Budget;
 import io.quorate.kv.resp.program.data.UnitLimits;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The budget since {@link RespVersion#V2}: the limits apply separately to each {@link Unit} (a
@@ -53,6 +55,7 @@ public final class UnitBudget implements Budget {
     private boolean followsManyChanges;
     private boolean hasExceededReply;
     private UnitLimits limits;
+    private @Nullable LongConsumer roomOfScript;
 
     public UnitBudget(Work work) {
         this(work, UnitLimits.FIXED);
@@ -66,6 +69,7 @@ public final class UnitBudget implements Budget {
     }
 
     void beginUnit(boolean isLarge) {
+        roomOfScript = null;
         limits = isLarge ? ordinary.ofLargeUnit() : ordinary;
         work.allow(limits.stepsMax());
         followsManyChanges = valueBytes + KEY_BYTES * changes > FEW_CHANGED_BYTES;
@@ -135,6 +139,24 @@ public final class UnitBudget implements Budget {
         if (unitBytes + Integer.BYTES + bytes > limits.replyBytesMax()) {
             hasExceededReply = true;
             throw limits.replyTooLarge();
+        }
+        requireRoomInScript(bytes);
+    }
+
+    @Override
+    public void checkMemory(long elements, long stringBytes) {
+        Budget.super.checkMemory(elements, stringBytes);
+        requireRoomInScript(elements * ELEMENT_BYTES + stringBytes);
+    }
+
+    @Override
+    public void shareMemory(@Nullable LongConsumer requireRoom) {
+        roomOfScript = limits.call() == null ? null : requireRoom;
+    }
+
+    private void requireRoomInScript(long bytes) {
+        if (roomOfScript != null) {
+            roomOfScript.accept(bytes);
         }
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.resp.FakeNode;
 import io.quorate.kv.resp.batch.Batchers;
+import io.quorate.kv.resp.batch.LargeGate;
 import io.quorate.kv.resp.enrolment.Enrolment;
 import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.pubsub.ChannelPattern;
@@ -257,6 +258,8 @@ class SubscriptionsTest {
     private static SubscriberCounts unstoredCounts() {
         FakeNode fake = new FakeNode();
         EventExecutor loop = new EmbeddedChannel().eventLoop();
-        return new SubscriberCounts(new Enrolment(fake, loop, Batchers.settling(fake, loop)));
+        return new SubscriberCounts(
+                new Enrolment(
+                        fake, loop, Batchers.settling(fake, loop, new LargeGate(() -> true))));
     }
 }

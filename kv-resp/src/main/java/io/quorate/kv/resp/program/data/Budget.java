@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvException;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.resp.program.wire.Reply;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,14 @@ public interface Budget {
     default UnitLimits limits() {
         return UnitLimits.FIXED;
     }
+
+    /**
+     * Makes the elements and the reply of a command count towards the memory of the script that
+     * calls it.
+     *
+     * @param requireRoom throws if that many more bytes do not fit; null once the command has ended
+     */
+    default void shareMemory(@Nullable LongConsumer requireRoom) {}
 
     /**
      * Throws if this many elements, with strings of this total size, would take too much memory.

@@ -115,10 +115,6 @@ public final class Database {
         return new StoredString(this, key, get(key, Type.STRING));
     }
 
-    public Bytes valueOrEmpty(Bytes key) {
-        return Objects.requireNonNullElse(value(key), Bytes.EMPTY);
-    }
-
     /**
      * Opens the collection of a key for the running command; it is empty if the key does not exist.
      * Throws WRONGTYPE if the key has another type. Its changes are stored when the command ends:

@@ -57,7 +57,8 @@ public final class StoredString {
     /** The whole string in one piece. */
     public Bytes whole() {
         if (extents != null) {
-            db.budget().checkMemory(0, size);
+            // Its reader may make a copy.
+            db.budget().checkMemory(0, 2L * size);
         }
         return read(0, size);
     }

@@ -129,7 +129,7 @@ public record UnitLimits(
 
     public KvException replyTooLarge() {
         return call != null
-                ? call.tooLarge("a reply")
+                ? CallLimits.tooLarge("a reply", Math.max(FIXED.replyBytesMax, call.bytesMax()))
                 : invalid(
                         "the reply exceeds "
                                 + FIXED.replyBytesMax
@@ -138,7 +138,7 @@ public record UnitLimits(
 
     KvException tooManyElements() {
         return call != null
-                ? call.tooLarge("the command")
+                ? CallLimits.tooLarge("the command", heldBytesMax)
                 : invalid(
                         "the command needs more than "
                                 + heldBytesMax
@@ -147,7 +147,7 @@ public record UnitLimits(
 
     public KvException scriptTooLarge(MemoryLimitException cause) {
         return call != null
-                ? call.tooLarge("the script")
+                ? CallLimits.tooLarge("the script", scriptBytesMax)
                 : invalid(
                         cause.getMessage()
                                 + ", and changed nothing; let it handle less data at once");

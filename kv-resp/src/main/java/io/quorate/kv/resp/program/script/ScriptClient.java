@@ -13,6 +13,7 @@ import io.quorate.kv.resp.program.wire.RespError;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /**
  * Runs the commands that one script calls. Like a client, a script has its own selected database
@@ -67,15 +68,22 @@ final class ScriptClient {
         isResp3 = uses;
     }
 
-    /** Runs a command, and returns its reply or its error. */
-    Reply execute(Request request) {
+    /**
+     * Runs a command, and returns its reply or its error.
+     *
+     * @param requireRoom throws if the script has no memory for this many more bytes
+     */
+    Reply execute(Request request, LongConsumer requireRoom) {
         databases.budget().spend((long) COMMAND_STEPS + request.bytes());
+        databases.budget().shareMemory(requireRoom);
         try {
             Reply reply = dispatch(request);
             databases.trimCaches();
             return reply;
         } catch (RespError e) {
             return new Reply(isResp3).error(e);
+        } finally {
+            databases.budget().shareMemory(null);
         }
     }
 

@@ -13,6 +13,7 @@ import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.Builtin;
 import io.quorate.kv.lua.vm.Call;
 import io.quorate.kv.lua.vm.Outcome;
+import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
@@ -123,9 +124,8 @@ final class ScriptGlobals {
     private static Object callOrReturnError(Call call) {
         try {
             ScriptClient client = client(call);
-            return new ReplyReader(
-                            client.execute(request(call)), client.holdsReplies(), call.budget())
-                    .read();
+            Reply reply = client.execute(request(call), call.budget()::requireRoom);
+            return new ReplyReader(reply, client.holdsReplies(), call.budget()).read();
         } catch (RespError e) {
             return error(call, String.valueOf(e.getMessage()));
         }

@@ -3,6 +3,8 @@ package io.quorate.kv.resp.program.string;
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Entry;
+import io.quorate.kv.resp.program.data.Fix;
+import io.quorate.kv.resp.program.data.StoredString;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
@@ -20,6 +22,9 @@ final class CommonSubsequence {
     private static final long PAIRS_MAX = 1L << 26;
     private static final int PAIR_STEPS = 4;
 
+    /** Two copies of each byte, and a length for it. */
+    private static final int HEAP_BYTES_OF_BYTE = 2 + Integer.BYTES;
+
     /** A run of bytes that both strings contain, with its start in each. */
     private record Match(int inFirst, int inSecond, int length) {}
 
@@ -34,8 +39,13 @@ final class CommonSubsequence {
             requireString(db.get(request.get(2)));
         }
         Options options = options(request);
-        byte[] first = db.valueOrEmpty(request.get(1)).toByteArray();
-        byte[] second = db.valueOrEmpty(request.get(2)).toByteArray();
+        StoredString one = db.string(request.get(1));
+        StoredString other = db.string(request.get(2));
+        if (db.all().has(Fix.CALL_LIMITS)) {
+            db.budget().checkMemory(0, HEAP_BYTES_OF_BYTE * ((long) one.size() + other.size()));
+        }
+        byte[] first = one.whole().toByteArray();
+        byte[] second = other.whole().toByteArray();
         long pairs = (long) first.length * second.length;
         if (pairs > PAIRS_MAX) {
             throw new RespError(

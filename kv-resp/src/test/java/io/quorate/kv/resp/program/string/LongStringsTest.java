@@ -163,7 +163,7 @@ class LongStringsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "'setbit', 'b', i * 7919, 1",
+                "'setbit', 'b', i * 7919 % 4000000, 1",
                 "'pfadd', 'h', i",
                 "'append', 'a', 'some text'",
                 "'zadd', 'z', i * 7919 % 100003, 'm' .. i"
