@@ -3,8 +3,10 @@ package io.quorate.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.resp.TestFrontEnd.Peer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -174,5 +176,31 @@ class HandoverTest {
         follower.passMillis(50);
 
         assertThat(worker.replies()).startsWith("*2 $1 k *10 ").hasSizeGreaterThan(10_000_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"flushdb, :0", "swapdb 0 1, :0", "select 1;flushdb;select 0, :1"})
+    void whatADeadNodeWasHandedDoesNotOutliveAFlush(String commands, String keys) {
+        worker.ask("blpop k 0");
+        producer.ask("rpush k x");
+        producer.ask(commands.split(";", -1));
+
+        leader.loseOtherNodes();
+        assertThat(producer.ask("dbsize")).isEqualTo(keys);
+    }
+
+    @Test
+    void aPushCostsInProportionToTheKeysOfItsWaiters() {
+        List<Long> steps = new ArrayList<>();
+        for (int keys : List.of(200, 1_600)) {
+            String request =
+                    IntStream.range(0, keys)
+                            .mapToObj(i -> keys + ":" + i)
+                            .collect(Collectors.joining(" ", "blpop ", " 0"));
+            block(follower, request);
+            block(follower, request);
+            steps.add(new ProgramClient(leader.node).steps("rpush", keys + ":0", "x"));
+        }
+        assertThat(steps.get(1)).isLessThan(10 * steps.get(0));
     }
 }

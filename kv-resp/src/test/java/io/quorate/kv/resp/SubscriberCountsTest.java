@@ -4,10 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.resp.TestFrontEnd.Peer;
+import io.quorate.kv.resp.program.pubsub.ChannelPattern;
+import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Text;
 import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every node counts the subscribers of all nodes. */
@@ -138,5 +146,56 @@ class SubscriberCountsTest {
         assertThat(restored.ask("publish", "a", 1)).isEqualTo(":0");
         restored.ask("rpush", "k", "x");
         assertThat(restored.ask("llen", "k")).isEqualTo(":1");
+    }
+
+    @Test
+    void aMessageCostsLittleBesidePatternsThatBeginDifferently() {
+        IntStream.range(0, 2_000).forEach(i -> subscriber.send("psubscribe user:" + i + ":*"));
+        subscriber.replies();
+        ProgramClient program = new ProgramClient(leader.node);
+
+        assertThat(program.ask("publish", "user:1234:a", "x")).isEqualTo(":1");
+        assertThat(leader.node.lastSteps).isLessThan(60_000);
+    }
+
+    @Test
+    void skippingPatternsMissesNoneThatMatches() {
+        Random random = new Random(1);
+        Supplier<String> text =
+                () ->
+                        random.ints(1 + random.nextInt(5), 0, 12)
+                                .mapToObj(i -> "!!00AAaz*?[\\".substring(i, i + 1))
+                                .collect(Collectors.joining());
+        Set<String> patterns = Stream.generate(text).limit(3_000).collect(Collectors.toSet());
+        patterns.forEach(
+                pattern ->
+                        subscriber.sendPart(
+                                Text.of(
+                                        new Reply(false)
+                                                .strings(List.of("psubscribe", pattern))
+                                                .bytes())));
+        subscriber.replies();
+
+        ProgramClient program = new ProgramClient(leader.node);
+        Stream.generate(text)
+                .limit(200)
+                .forEach(
+                        channel ->
+                                assertThat(program.ask("publish", channel, "x"))
+                                        .as(channel)
+                                        .isEqualTo(
+                                                ":"
+                                                        + patterns.stream()
+                                                                .filter(
+                                                                        pattern ->
+                                                                                ChannelPattern
+                                                                                        .matches(
+                                                                                                Text
+                                                                                                        .bytes(
+                                                                                                                pattern),
+                                                                                                Text
+                                                                                                        .bytes(
+                                                                                                                channel)))
+                                                                .count()));
     }
 }

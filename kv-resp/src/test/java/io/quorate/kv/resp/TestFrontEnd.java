@@ -21,14 +21,11 @@ import java.util.concurrent.TimeUnit;
 /** Connections of one event loop, without sockets and in virtual time. */
 public final class TestFrontEnd {
 
+    private static final int BUFFER_BYTES = 6 << 20;
+
     public final FakeNode node;
     private final EmbeddedChannel loop = new EmbeddedChannel();
-    final BufferLimit buffers = new BufferLimit(6 << 20, loop.eventLoop().ticker()::nanoTime);
-    private final ClientBudget budget =
-            new ClientBudget(
-                    new FrontEndLimits(2_000, 100, 2 << 20, 6 << 20, Duration.ZERO, Duration.ZERO),
-                    new ConnectionLimit(2_000),
-                    buffers);
+    final BufferLimit buffers;
     private final Connections connections;
 
     public TestFrontEnd() {
@@ -37,10 +34,21 @@ public final class TestFrontEnd {
 
     /** A front end of a node with this memory for one call. */
     public TestFrontEnd(int callBytesMax) {
-        this(new FakeNode(), callBytesMax);
+        this(callBytesMax, BUFFER_BYTES);
     }
 
-    private TestFrontEnd(FakeNode node, int callBytesMax) {
+    TestFrontEnd(int callBytesMax, int bufferBytes) {
+        this(new FakeNode(), callBytesMax, bufferBytes);
+    }
+
+    private TestFrontEnd(FakeNode node, int callBytesMax, int bufferBytes) {
+        this.buffers = new BufferLimit(bufferBytes, loop.eventLoop().ticker()::nanoTime);
+        ClientBudget budget =
+                new ClientBudget(
+                        new FrontEndLimits(
+                                2_000, 100, 2 << 20, bufferBytes, Duration.ZERO, Duration.ZERO),
+                        new ConnectionLimit(2_000),
+                        buffers);
         this.node = node;
         node.limitMemory(callBytesMax);
         loop.freezeTime();
@@ -54,7 +62,8 @@ public final class TestFrontEnd {
                         .setNode(number)
                         .setClientAddress("host:" + number)
                         .setSinceContactMillis(0));
-        return new TestFrontEnd(new FakeNode(node, number), CallLimits.DEFAULT.bytesMax());
+        return new TestFrontEnd(
+                new FakeNode(node, number), CallLimits.DEFAULT.bytesMax(), BUFFER_BYTES);
     }
 
     /** Lets this leader hear of no other member, until their enrolments are dropped and swept. */

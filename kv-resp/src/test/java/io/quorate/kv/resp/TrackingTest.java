@@ -201,4 +201,13 @@ class TrackingTest {
                 .startsWith("+OK +QUEUED +QUEUED *2 *9 $1000000")
                 .endsWith("x :1 " + invalidation("k"));
     }
+
+    @Test
+    void theKeysThatAScriptReadsCountAsItsMemory() {
+        String script =
+                "eval \"local p = ('k'):rep(4000) for i = 1, 10000 do redis.call('exists', p .. i) end return 1\" 0";
+        assertThat(client.ask(script)).isEqualTo(":1");
+        track("");
+        assertThat(client.ask(script)).endsWith("kv.call_bytes_max");
+    }
 }

@@ -9,7 +9,9 @@ import io.quorate.kv.resp.program.roster.Roster;
 import io.quorate.kv.resp.program.wire.Replies;
 import io.quorate.kv.resp.program.wire.Request;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -21,10 +23,18 @@ import java.util.function.BiConsumer;
  */
 public final class Handover {
 
+    private static final int DECODED_MAX = 64;
+
+    /** What serving a ticket changes for each of its further keys. */
+    private static final int LINK_BYTES = 512;
+
     private final Databases databases;
     private final Roster roster;
     private final StoredLines lines;
     private final Allowance allowance = new Allowance();
+
+    /** The tickets that were read last. One with many keys is looked up for each of them. */
+    private final Map<Bytes, Ticket> decoded = new HashMap<>();
 
     Handover(Databases databases) {
         this.databases = databases;
@@ -103,7 +113,9 @@ public final class Handover {
         if (!hasNews(ticket, key)) {
             return false;
         }
-        if (!allowance.take(request.request().bytes())
+        long links = request.keys().size() - 1L;
+        if (!allowance.isLeft()
+                || !allowance.take(request.request().bytes() + LINK_BYTES * links)
                 || !request.mayRunAhead(db, key, allowance)) {
             call(ticket);
             return false;
@@ -112,7 +124,15 @@ public final class Handover {
         Optional<Bytes> reply = retry(ticket, key);
         if (reply.isPresent()) {
             lines.remove(ticket);
-            store(ticket.with(new Parcel(reply.get(), key, before, request.position(db, key))));
+            Bytes after = request.position(db, key);
+            store(
+                    ticket.with(
+                            new Parcel(
+                                    reply.get(),
+                                    key,
+                                    before,
+                                    after,
+                                    databases.resets(db.index()))));
             call(ticket);
             recheckKeys(ticket);
         }
@@ -144,7 +164,17 @@ public final class Handover {
     }
 
     Optional<Ticket> find(Bytes id) {
-        return roster.rows().get(id).map(row -> Ticket.decode(id, row));
+        if (decoded.size() > DECODED_MAX) {
+            decoded.clear();
+        }
+        return Optional.ofNullable(
+                decoded.computeIfAbsent(
+                        id,
+                        absent ->
+                                roster.rows()
+                                        .get(id)
+                                        .map(row -> Ticket.decode(id, row))
+                                        .orElse(null)));
     }
 
     void add(Ticket ticket) {
@@ -156,11 +186,13 @@ public final class Handover {
         Bytes row = ticket.encode();
         databases.budget().changed(row.size());
         roster.rows().put(ticket.id(), row);
+        decoded.remove(ticket.id());
     }
 
     /** Deletes a ticket with its parcel. */
     void remove(Ticket ticket) {
         roster.rows().delete(ticket.id());
+        decoded.remove(ticket.id());
         if (ticket.parcel() == null) {
             lines.remove(ticket);
             recheckKeys(ticket);
@@ -172,11 +204,16 @@ public final class Handover {
         ticket.keys().forEach(key -> databases.signals().recheck(ticket.database(), key));
     }
 
-    /** Deletes the ticket of a client that is gone, and takes back what it was handed. */
+    /**
+     * Deletes the ticket of a client that is gone, and takes back what it was handed, unless a
+     * flush has followed.
+     */
     void abandon(Ticket ticket) {
         remove(ticket);
         Parcel parcel = ticket.parcel();
-        if (parcel != null && !Replies.isError(parcel.reply())) {
+        if (parcel != null
+                && !Replies.isError(parcel.reply())
+                && parcel.resets() == databases.resets(ticket.database())) {
             ticket.request().takeBack(databases.get(ticket.database()), parcel);
         }
     }

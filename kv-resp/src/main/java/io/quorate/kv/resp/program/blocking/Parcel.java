@@ -7,5 +7,6 @@ import io.quorate.api.Bytes;
  *
  * @param key the key that has served it
  * @param before the {@link BlockingRequest#position} of that key before the request ran
+ * @param resets the {@link io.quorate.kv.resp.program.data.Databases#resets} of its database then
  */
-public record Parcel(Bytes reply, Bytes key, Bytes before, Bytes after) {}
+public record Parcel(Bytes reply, Bytes key, Bytes before, Bytes after, int resets) {}

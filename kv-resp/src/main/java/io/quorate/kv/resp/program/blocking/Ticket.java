@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A blocked client, as a row of its front end's enrolment with the letter {@code w} and its number.
  * The row has {@link Strings}: three bytes for the database, the RESP version and whether it is
- * served, then the four fields of its parcel if it is, and then the request.
+ * served, then the five fields of its parcel if it is, and then the request.
  *
  * @param id the key of its row
  * @param parcel null while it is in the lines of its keys
@@ -43,8 +43,13 @@ record Ticket(
         Parcel parcel =
                 header.get(2) == 0
                         ? null
-                        : new Parcel(fields.get(1), fields.get(2), fields.get(3), fields.get(4));
-        Request request = new Request(fields.subList(parcel == null ? 1 : 5, fields.size()));
+                        : new Parcel(
+                                fields.get(1),
+                                fields.get(2),
+                                fields.get(3),
+                                fields.get(4),
+                                fields.get(5).asByteBuffer().getInt());
+        Request request = new Request(fields.subList(parcel == null ? 1 : 6, fields.size()));
         return new Ticket(
                 id,
                 header.get(0),
@@ -62,6 +67,8 @@ record Ticket(
                         }));
         if (parcel != null) {
             fields.addAll(List.of(parcel.reply(), parcel.key(), parcel.before(), parcel.after()));
+            fields.add(
+                    Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(parcel.resets()).array()));
         }
         fields.addAll(request.request().parts());
         return Strings.encode(fields);

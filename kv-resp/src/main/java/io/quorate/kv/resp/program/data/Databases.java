@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The table {@code meta} has a record, with the key {@code d} plus the database's index, for
  * each database that was flushed or swapped. The record holds the number of the database's table
- * and the version of that change. The same table holds the removal markers of {@link Database}.
+ * and the version of that change. The same table holds the removal markers of {@link Stamps}, and
+ * the row {@code f} with the {@link #resets} of all databases, in 4 bytes each.
  */
 public final class Databases {
 
@@ -30,6 +31,7 @@ public final class Databases {
     public static final int TYPED_VERSION = 3;
 
     private static final String TABLE_PREFIX = "db";
+    private static final Bytes RESETS = Bytes.utf8("f");
     private static final long TRIM_STEPS = 1 << 22;
 
     private final ProgramContext context;
@@ -42,7 +44,7 @@ public final class Databases {
     private final PageCache pages;
     private final KeyspaceEvents events;
     private final Signals signals;
-    private final TouchedKeys touched = new TouchedKeys();
+    private final TouchedKeys touched;
     private final Map<Integer, CachedTable> tables = new TreeMap<>();
     private final @Nullable Database[] opened = new Database[COUNT];
     private long trimmedAtStep;
@@ -65,6 +67,7 @@ public final class Databases {
         this.pages = new PageCache(pageStore, budget);
         this.events = new KeyspaceEvents(context, meta);
         this.signals = new Signals(context);
+        this.touched = new TouchedKeys(budget);
     }
 
     /**
@@ -224,7 +227,31 @@ public final class Databases {
         return database;
     }
 
+    /**
+     * How often a database was flushed or swapped, even while it was empty, since {@link
+     * Fix#HANDOVER}.
+     */
+    public int resets(int index) {
+        return resets().getInt(Integer.BYTES * index);
+    }
+
+    private ByteBuffer resets() {
+        return ByteBuffer.wrap(
+                meta.get(RESETS)
+                        .map(item -> item.value().toByteArray())
+                        .orElse(new byte[Integer.BYTES * COUNT]));
+    }
+
+    private void countReset(int index) {
+        if (has(Fix.HANDOVER)) {
+            meta.put(
+                    RESETS,
+                    Bytes.wrap(resets().putInt(Integer.BYTES * index, resets(index) + 1).array()));
+        }
+    }
+
     public void flush(int index) {
+        countReset(index);
         Database database = get(index);
         if (database.size() > 0) {
             database.clear();
@@ -235,6 +262,10 @@ public final class Databases {
     public void swap(int first, int second) {
         Database one = get(first);
         Database other = get(second);
+        if (first != second) {
+            countReset(first);
+            countReset(second);
+        }
         if (first != second && one.size() + other.size() > 0) {
             assign(first, other.tableNumber());
             assign(second, one.tableNumber());

@@ -26,10 +26,17 @@ public final class TouchedKeys {
     /** Beyond this many changed keys, only those that a tracking client has read are kept. */
     private static final int CHANGES_MAX = 4_096;
 
+    private final Budget budget;
     private final Map<Bytes, Event.Changed> changes = new LinkedHashMap<>();
     private final Set<Bytes> read = new HashSet<>();
     private @Nullable Recording recording;
     private boolean isReadOnly;
+    private long recordedKeys;
+    private long recordedBytes;
+
+    TouchedKeys(Budget budget) {
+        this.budget = budget;
+    }
 
     /** Attributes the following commands to a tracking client. */
     public void beginRecording(long writer) {
@@ -52,15 +59,23 @@ public final class TouchedKeys {
 
     void onRead(Bytes key) {
         if (recording != null && isReadOnly) {
-            recording.read().add(key);
+            add(recording.read(), key);
             read.add(key);
+        }
+    }
+
+    private void add(Set<Bytes> recorded, Bytes key) {
+        if (recorded.add(key)) {
+            recordedBytes += key.size();
+            // A key is in two sets, and its bytes are also in the report.
+            budget.checkMemory(2 * ++recordedKeys, 2 * recordedBytes);
         }
     }
 
     void onChange(Bytes key) {
         long writer = ANYBODY;
         if (recording != null) {
-            recording.changed().add(key);
+            add(recording.changed(), key);
             writer = recording.writer();
         }
         Event.Changed earlier = changes.get(key);

@@ -2,13 +2,11 @@ package io.quorate.kv.resp.program.pubsub;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.Scan;
-import io.quorate.kv.program.Work;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.roster.Roster;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -17,12 +15,6 @@ import java.util.function.Predicate;
  * number in 8 bytes.
  */
 final class StoredCounts {
-
-    /**
-     * A message is compared with no further patterns after this much work, so that no subscriber
-     * can make PUBLISH fail.
-     */
-    private static final long PATTERN_STEPS_MAX = 1 << 26;
 
     private final Database db;
     private final Roster roster;
@@ -69,47 +61,32 @@ final class StoredCounts {
     }
 
     private long matchingSubscribers(Bytes channel) {
-        Work work = db.all().context().work();
-        long stepsMax = work.steps() + PATTERN_STEPS_MAX;
-        ChannelPattern matcher = new ChannelPattern();
-        long[] count = {0};
-        forEach(
-                SubscriptionKind.PATTERN,
-                (pattern, value) -> {
-                    if (matcher.attempt(pattern, channel) == ChannelPattern.Outcome.MATCH) {
-                        count[0] += value.getLong(0);
-                    }
-                    return work.steps() + matcher.steps() < stepsMax;
-                });
-        db.budget().spend(matcher.steps());
-        return count[0];
+        PatternSearch search = new PatternSearch(db, roster.rows(), channel);
+        for (Roster.Enrolled each : roster.live()) {
+            if (each.patterns() > 0) {
+                search.addSubscribersOf(each.id());
+            }
+        }
+        return search.finish();
     }
 
     /** The names of one kind that have subscribers and pass a filter, sorted. */
     Set<Bytes> names(SubscriptionKind kind, Predicate<Bytes> filter) {
         Set<Bytes> names = new TreeSet<>();
-        forEach(
-                kind,
-                (name, value) -> {
-                    if (filter.test(name)) {
-                        names.add(name);
-                    }
-                    return true;
-                });
-        return names;
-    }
-
-    /** Visits the rows of each enrolment, until the visitor returns false for one of them. */
-    private void forEach(SubscriptionKind kind, BiPredicate<Bytes, Bytes> visitor) {
+        long[] bytes = {0};
         for (Roster.Enrolled each : roster.live()) {
-            if (kind != SubscriptionKind.PATTERN || each.patterns() > 0) {
-                roster.rows()
-                        .scan(
-                                Scan.prefix(Roster.rowKey(each.id(), kind.letter(), Bytes.EMPTY)),
-                                (key, value) ->
-                                        visitor.test(
-                                                key.slice(Roster.PREFIX_BYTES, key.size()), value));
-            }
+            roster.rows()
+                    .scan(
+                            Scan.prefix(Roster.rowKey(each.id(), kind.letter(), Bytes.EMPTY)),
+                            (key, value) -> {
+                                Bytes name = key.slice(Roster.PREFIX_BYTES, key.size());
+                                if (filter.test(name) && names.add(name)) {
+                                    bytes[0] += name.size();
+                                    db.budget().checkMemory(names.size(), bytes[0]);
+                                }
+                                return true;
+                            });
         }
+        return names;
     }
 }
