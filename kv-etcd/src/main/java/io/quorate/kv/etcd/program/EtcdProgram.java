@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.program;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.BatchProgram;
+import io.quorate.kv.program.Growth;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Work;
@@ -95,6 +96,29 @@ public final class EtcdProgram implements BatchProgram {
             context.work().allow(Work.CALL_STEPS_MAX);
         }
         return new Run(context, allowance, version).serve(requests, writes);
+    }
+
+    /** As etcd does when it is out of space, this refuses puts and new leases. */
+    @Override
+    public Growth tryOut(ProgramContext context, List<Bytes> arguments) {
+        if (!arguments.isEmpty()
+                && Request.decodeAll(arguments.get(arguments.size() - 1)).stream()
+                        .anyMatch(EtcdProgram::mayAdd)) {
+            return Growth.ADDS;
+        }
+        run(context, arguments);
+        return Growth.REMOVES;
+    }
+
+    private static boolean mayAdd(Request request) {
+        if (request instanceof Request.Txn txn) {
+            return txn.success().stream().anyMatch(EtcdProgram::mayAdd)
+                    || txn.failure().stream().anyMatch(EtcdProgram::mayAdd);
+        }
+        return request instanceof Request.Put
+                || request instanceof Request.Grant
+                || request instanceof Request.BeginImport
+                || request instanceof Request.Import;
     }
 
     @Override

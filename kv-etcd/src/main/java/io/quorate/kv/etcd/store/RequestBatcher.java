@@ -261,11 +261,12 @@ final class RequestBatcher {
     }
 
     private void fail(List<Job> batch, ErrorDetail why) {
-        if (why.getCode().startsWith(KvErrorCode.INVALID)
+        if ((why.getCode().startsWith(KvErrorCode.INVALID)
+                        || why.getCode().equals(KvErrorCode.DISK_FULL))
                 && !why.getOutcomeUnknown()
                 && batch.size() > 1) {
-            // The batch exceeded a limit and changed nothing. Retry each job in a batch of its own,
-            // so that only a job that exceeds the limit by itself fails.
+            // The batch exceeded a limit, or would add data to a full disk, and changed nothing.
+            // Retry each job in a batch of its own, so that only the jobs that are to blame fail.
             batch.forEach(job -> job.goesAlone = true);
             sendAgain(batch);
             return;

@@ -3,6 +3,7 @@ package io.quorate.kv.resp.program;
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.CallLimits;
+import io.quorate.kv.program.Growth;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.program.blocking.Handover;
@@ -36,8 +37,12 @@ public final class RespProgram implements BatchProgram {
     }
 
     private RespProgram(RespVersion version) {
+        this(version, new CommandTable<>(version.commands()));
+    }
+
+    private RespProgram(RespVersion version, CommandTable<DataCommand> commands) {
         this.version = version;
-        this.commands = new CommandTable<>(version.commands());
+        this.commands = commands;
     }
 
     /**
@@ -117,6 +122,13 @@ public final class RespProgram implements BatchProgram {
         boolean isCrowdedOut = last > 0 && results.get(last).kind() == UnitResult.Kind.SEND_ALONE;
         return BatchProgram.shares(
                 isCrowdedOut ? results.subList(0, last) : results, counts, UnitResult::encode);
+    }
+
+    @Override
+    public Growth tryOut(ProgramContext context, List<Bytes> arguments) {
+        AddingCommands adding = new AddingCommands();
+        new RespProgram(version, adding.replaceIn(commands)).run(context, arguments);
+        return adding.growth();
     }
 
     @Override
