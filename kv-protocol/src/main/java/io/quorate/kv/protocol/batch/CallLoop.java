@@ -19,7 +19,7 @@ public interface CallLoop extends Executor {
      * See {@link io.quorate.kv.protocol.KvNode#runningCall}. Calls wait for a long one without a
      * timeout.
      */
-    default long runningCall() {
+    default long callBeingApplied() {
         return 0;
     }
 
@@ -29,13 +29,14 @@ public interface CallLoop extends Executor {
     }
 
     /**
-     * The loop of an executor that has one thread, at a node that reports its {@link #runningCall}.
+     * The loop of an executor that has one thread, at a node that reports its {@link
+     * #callBeingApplied}.
      */
     static CallLoop of(
             ScheduledExecutorService executor, LongSupplier nanoTime, LongSupplier runningCall) {
         return new CallLoop() {
             @Override
-            public long runningCall() {
+            public long callBeingApplied() {
                 return runningCall.getAsLong();
             }
 

@@ -174,7 +174,7 @@ final class HedgedCall<A> {
      */
     private boolean waitsForLongCall() {
         long before = seenCall;
-        seenCall = loop.runningCall();
+        seenCall = loop.callBeingApplied();
         if (seenCall == 0 || seenCall != before) {
             return false;
         }

@@ -195,7 +195,7 @@ final class LargeCall implements AttachmentListener {
         if (isReady.getAsBoolean()) {
             next.run();
         } else if (route.loop().nanoTime() - startNanos > WAIT_MAX.toNanos()
-                && route.loop().runningCall() == 0) {
+                && route.loop().callBeingApplied() == 0) {
             outcome.completeExceptionally(onTimeout.get());
         } else {
             route.loop()
