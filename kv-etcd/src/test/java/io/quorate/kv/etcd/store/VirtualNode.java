@@ -341,6 +341,11 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     }
 
     @Override
+    public long runningCall() {
+        return 0;
+    }
+
+    @Override
     public long nanoTime() {
         return nanos;
     }
