@@ -341,11 +341,6 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     }
 
     @Override
-    public long runningCall() {
-        return 0;
-    }
-
-    @Override
     public long nanoTime() {
         return nanos;
     }
