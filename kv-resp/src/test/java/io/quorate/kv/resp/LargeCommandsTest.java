@@ -312,7 +312,8 @@ class LargeCommandsTest {
 
     @Test
     void largeRepliesOfTheNodeItselfCountAsBuffers() {
-        TestFrontEnd roomy = new TestFrontEnd(20 * MIB, 20 * MIB); Peer echoer = roomy.connect();
+        TestFrontEnd roomy = new TestFrontEnd(20 * MIB, 20 * MIB);
+        Peer echoer = roomy.connect();
         echoer.reads = false;
         echoer.ask(request("echo", "x".repeat(9 * MIB)));
         assertThat(roomy.buffers.heldBytes()).isGreaterThan(8 * MIB);

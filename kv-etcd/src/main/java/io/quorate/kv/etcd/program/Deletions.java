@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd.program;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.Invariant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd.program;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.Invariant;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.PlainTable;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.quorate.kv.etcd.store;
 
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.etcd.program.Invariant;
 import io.quorate.kv.etcd.program.Result;
+import io.quorate.kv.program.Invariant;
 import io.quorate.kv.v1.ErrorDetail;
 import java.io.IOException;
 

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program.data;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.Invariant;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
@@ -59,6 +60,11 @@ record Extents(Tree tree) {
         int block = offset & -BLOCK_BYTES;
         Tree.Cell before = tree.floor(key(block));
         Bytes old = before != null && end(before) > block ? before.value() : Bytes.EMPTY;
+        Invariant.check(
+                before == null || start(before) % BLOCK_BYTES == 0,
+                "an extent begins within a block",
+                offset,
+                block);
         if (before != null && old.size() > BLOCK_BYTES) {
             split(start(before));
             return 0;

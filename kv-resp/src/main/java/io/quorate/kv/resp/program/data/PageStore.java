@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program.data;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.Invariant;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.PlainTable;
 import io.quorate.kv.program.ProgramContext;
@@ -73,8 +74,7 @@ final class PageStore {
 
     Bytes get(long tree, long number) {
         return rows.get(key(PAGE, tree, number))
-                .orElseThrow(
-                        () -> new IllegalStateException("tree " + tree + " lacks page " + number));
+                .orElseThrow(() -> Invariant.violation("tree " + tree + " lacks page " + number));
     }
 
     void put(long tree, long number, Bytes page) {
@@ -127,6 +127,11 @@ final class PageStore {
     }
 
     private void schedule(long time, long id, Bytes next) {
+        Invariant.check(
+                time > context.timeMillis(),
+                "a sweep is due before the cursor may be",
+                time,
+                context.timeMillis());
         rows.put(key(SWEEP, time, id), next);
         context.wakeAt(time);
     }

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program.data;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.Invariant;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -256,7 +257,9 @@ public final class Tree {
     }
 
     private Page child(Page parent, int cell) {
-        return pages.get(id, parent.child(cell));
+        Page child = pages.get(id, parent.child(cell));
+        Invariant.check(child.cells() > 0, "a page of a tree is empty", id, parent.child(cell));
+        return child;
     }
 
     private Place find(Bytes key) {
@@ -265,6 +268,7 @@ public final class Tree {
         for (Page page = root; ; page = pages.get(id, number)) {
             pages.budget().spend(LEVEL_STEPS + key.size() / 4L);
             if (page.isLeaf()) {
+                checkCount(parent, page);
                 return new Place(parent, number, page, page.search(0, key, true));
             }
             parent = new Place(parent, number, page, page.search(1, key, false) - 1);
@@ -283,6 +287,7 @@ public final class Tree {
         for (Page page = root; ; page = pages.get(id, number)) {
             pages.budget().spend(LEVEL_STEPS);
             if (page.isLeaf()) {
+                checkCount(parent, page);
                 return new Place(parent, number, page, (int) rest);
             }
             int cell = 0;
@@ -291,6 +296,18 @@ public final class Tree {
             }
             parent = new Place(parent, number, page, cell);
             number = page.child(cell);
+        }
+    }
+
+    /** With a wrong count, a rank or an index would name another element. */
+    private static void checkCount(@Nullable Place parent, Page leaf) {
+        if (parent != null) {
+            long counted = parent.page().count(parent.cell());
+            Invariant.check(
+                    counted == leaf.cells(),
+                    "a leaf has other cells than its parent counts",
+                    leaf.cells(),
+                    counted);
         }
     }
 
@@ -324,6 +341,11 @@ public final class Tree {
             child = parent;
         }
         resizeRoot();
+        Invariant.check(
+                !root.isLeaf() || root.cells() == size,
+                "a tree has lost count of its cells",
+                root.cells(),
+                size);
         pages.endChange(addedBytes);
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program.zset;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.Invariant;
 import io.quorate.kv.resp.program.data.Budget;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Entry;
@@ -147,7 +148,7 @@ public final class SortedSet {
     void put(Bytes member, double score) {
         Bytes old = tree.put(memberKey(member), encode(score));
         if (old != null) {
-            tree.remove(scoreKey(decode(old), member));
+            removeScoreCell(member, old);
         }
         addScoreCell(member, score);
     }
@@ -160,9 +161,15 @@ public final class SortedSet {
     boolean remove(Bytes member) {
         Bytes old = tree.remove(memberKey(member));
         if (old != null) {
-            tree.remove(scoreKey(decode(old), member));
+            removeScoreCell(member, old);
         }
         return old != null;
+    }
+
+    private void removeScoreCell(Bytes member, Bytes score) {
+        if (tree.remove(scoreKey(decode(score), member)) == null) {
+            throw Invariant.violation("a member of a sorted set has no rank");
+        }
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.quorate.kv.resp.program.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.Invariant;
 import io.quorate.kv.program.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
@@ -186,5 +188,26 @@ class PageStoreTest {
         assertThat(List.of(program.rows("p"), program.rows("o"), program.rows("s")))
                 .containsOnly(0);
         assertThat(program.wakeTime()).isEqualTo(Keyspace.NEVER);
+    }
+
+    @Test
+    void aTreeNoticesALeafThatHasLostACell() {
+        program.call(
+                context -> {
+                    PageStore store = new PageStore(context);
+                    PageCache pages = new PageCache(store, new CountingBudget());
+                    Tree tree = new Tree(pages);
+                    for (int i = 0; i < 400; i++) {
+                        tree.insert(i, PAGE);
+                    }
+                    Bytes root = tree.takeChangedRoot();
+                    pages.writeBack();
+                    Page leaf = Page.decode(store.get(Tree.idIn(root), 1));
+                    leaf.remove(0, 1);
+                    store.put(Tree.idIn(root), 1, leaf.encode());
+
+                    Tree damaged = new Tree(new PageCache(store, new CountingBudget()), root);
+                    assertThatThrownBy(() -> damaged.at(0)).isInstanceOf(Invariant.Violation.class);
+                });
     }
 }

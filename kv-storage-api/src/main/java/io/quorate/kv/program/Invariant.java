@@ -1,11 +1,10 @@
-package io.quorate.kv.etcd.program;
+package io.quorate.kv.program;
 
 /**
- * Checks of the stored state, which stay on in production. They read no row, so they change no
- * charge. Only a bug or a broken store can violate one, never a client.
+ * Checks of a program's stored state, which stay on in production. They read no row, so they change
+ * no charge. Only a bug or a broken store can violate one, never a client. Internal.
  *
- * <p>A violation is no {@link Refused}: it undoes the whole call with all its requests, and the
- * node logs it.
+ * <p>A violation is no refusal of one request: it undoes the whole call, and the node logs it.
  */
 public final class Invariant {
     /** A failed check. The error of the call has the name of this class. */
@@ -20,13 +19,13 @@ public final class Invariant {
     private Invariant() {}
 
     /** Throws unless {@code holds}, with a message that has the rule and two values. */
-    static void check(boolean holds, String rule, long one, long other) {
+    public static void check(boolean holds, String rule, long one, long other) {
         if (!holds) {
             throw violation(rule + ": " + one + ", " + other);
         }
     }
 
-    static Violation violation(String problem) {
+    public static Violation violation(String problem) {
         return new Violation(problem);
     }
 }
