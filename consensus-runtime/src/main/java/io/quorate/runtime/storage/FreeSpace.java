@@ -14,6 +14,14 @@ public final class FreeSpace {
     /** On a small disk, the reserve is the disk's size divided by this number. */
     private static final int RESERVE_DIVISOR = 8;
 
+    /**
+     * The compactions of a large state need this share of its size, up to a limit. Half of the
+     * reserve counts towards that.
+     */
+    public static final int COMPACTION_DIVISOR = 10;
+
+    public static final long COMPACTION_BYTES_MAX = 1L << 30;
+
     /** With less free space than this, a failed write is attributed to a full disk. */
     private static final long FULL_BELOW_BYTES = 1L << 20;
 
@@ -35,8 +43,18 @@ public final class FreeSpace {
 
     /** The free space that snapshots and backups may use, in bytes. */
     public static long spareBytes(Path directory) {
-        long kept = Math.min(RESERVE_BYTES, directory.toFile().getTotalSpace() / RESERVE_DIVISOR);
-        return Math.max(0, bytes(directory) - kept);
+        return spareBytes(directory.toFile().getTotalSpace(), bytes(directory));
+    }
+
+    static long spareBytes(long sizeBytes, long freeBytes) {
+        long compaction =
+                Math.min(
+                        COMPACTION_BYTES_MAX,
+                        Math.max(0, sizeBytes - freeBytes) / COMPACTION_DIVISOR);
+        long kept =
+                Math.min(RESERVE_BYTES, sizeBytes / RESERVE_DIVISOR)
+                        + Math.max(0, compaction - RESERVE_BYTES / 2);
+        return Math.max(0, freeBytes - kept);
     }
 
     /**

@@ -16,8 +16,14 @@ public enum Growth {
     SLIGHT,
 
     /**
-     * The call counts as a deletion if it changes anything, even if the state grows at first, as a
-     * history of changes does.
+     * The call counts as a deletion if it changes anything, even if the state grows, as a history
+     * of changes does. Such calls may add only a few megabytes until one {@link #RELEASES}.
      */
-    REMOVES
+    REMOVES,
+
+    /**
+     * The call lets the program free what calls of {@link #REMOVES} have added, as a compaction
+     * does.
+     */
+    RELEASES
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * Finds out what a command would do to the size of the state, by trying it on a view of that state.
  * It changes nothing, so its result is only a forecast: other commands may be applied first.
  */
-final class CommandTrial implements KvCommand.Action.Handler<SpaceEffect> {
+final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
 
     /** The most that a call of {@link Growth#SLIGHT} may add. */
     private static final long SLIGHT_BYTES_MAX = 64 << 10;
@@ -42,7 +42,7 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceEffect> {
     }
 
     @Override
-    public SpaceEffect onWrite(KvCommand.Write write) {
+    public SpaceForecast onWrite(KvCommand.Write write) {
         KvOperation operation = write.operation();
         String family = operation.columnFamily();
         if (operation instanceof KvOperation.Delete delete) {
@@ -50,11 +50,11 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceEffect> {
         }
         return operation instanceof KvOperation.DropColumnFamily
                 ? freesIf(exists(family) && !family.equals(KvStore.DEFAULT_COLUMN_FAMILY))
-                : SpaceEffect.ADDS;
+                : SpaceForecast.of(SpaceEffect.ADDS);
     }
 
     @Override
-    public SpaceEffect onCommit(KvCommand.Commit commit) {
+    public SpaceForecast onCommit(KvCommand.Commit commit) {
         boolean frees = false;
         for (Mutation mutation : commit.transaction().mutations()) {
             if (mutation instanceof Mutation.DeleteRange delete) {
@@ -62,7 +62,7 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceEffect> {
             } else if (mutation instanceof Mutation.Delete) {
                 frees = frees || hasKey(mutation.columnFamily(), mutation.key());
             } else {
-                return SpaceEffect.ADDS;
+                return SpaceForecast.of(SpaceEffect.ADDS);
             }
         }
         return freesIf((frees || clearedKeys > 0) && isWithinLimits());
@@ -95,40 +95,40 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceEffect> {
                 && clearedBytes <= KvLimits.CLEARED_BYTES_MAX;
     }
 
-    private static SpaceEffect freesIf(boolean frees) {
-        return frees ? SpaceEffect.FREES : SpaceEffect.NONE;
+    private static SpaceForecast freesIf(boolean frees) {
+        return frees ? SpaceForecast.of(SpaceEffect.FREES) : SpaceForecast.of(SpaceEffect.NONE);
     }
 
     @Override
-    public SpaceEffect onOpenSession(KvCommand.OpenSession open) {
-        return SpaceEffect.NONE;
+    public SpaceForecast onOpenSession(KvCommand.OpenSession open) {
+        return SpaceForecast.of(SpaceEffect.NONE);
     }
 
     @Override
-    public SpaceEffect onEndSession(KvCommand.EndSession end) {
-        return SpaceEffect.NONE;
+    public SpaceForecast onEndSession(KvCommand.EndSession end) {
+        return SpaceForecast.of(SpaceEffect.NONE);
     }
 
     @Override
-    public SpaceEffect onTick(KvCommand.Tick tick) {
-        return SpaceEffect.FREES;
+    public SpaceForecast onTick(KvCommand.Tick tick) {
+        return SpaceForecast.of(SpaceEffect.FREES);
     }
 
     @Override
-    public SpaceEffect onRun(KvCommand.Run command) {
+    public SpaceForecast onRun(KvCommand.Run command) {
         if (command.program().equals(VersionedStore.UPGRADE)
                 || RestoredState.resumeMillis(command).isPresent()) {
-            return SpaceEffect.UPKEEP;
+            return SpaceForecast.of(SpaceEffect.UPKEEP);
         }
         KvCommand.Run call = LimitedCall.callIn(command).orElse(null);
         KvProgram program = call == null ? null : programs.all().get(call.program());
         if (call == null || program == null) {
-            return SpaceEffect.ADDS;
+            return SpaceForecast.of(SpaceEffect.ADDS);
         }
         boolean wakes = command.program().equals(LimitedCall.WAKE_UP);
         if (wakes && program instanceof BatchProgram) {
             // The front ends' programs wake up only to sweep, and to let leases expire.
-            return SpaceEffect.UPKEEP;
+            return SpaceForecast.of(SpaceEffect.UPKEEP);
         }
         Draft draft = new Draft(state, Draft.Mode.COMMAND);
         draft.charges().work().allow(Work.CALL_STEPS_MAX);
@@ -136,7 +136,7 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceEffect> {
                 runs.ofCommand(program, draft, state.version() + 1, timeMillis, call.limits());
         Optional<Growth> growth = wakes ? wake(run) : call(run, call.arguments());
         return growth.map(known -> effectOf(known, new SizeChange(state, draft)))
-                .orElse(SpaceEffect.NONE);
+                .orElse(SpaceForecast.of(SpaceEffect.NONE));
     }
 
     /** Empty if the call fails, and so changes nothing. */
@@ -152,18 +152,20 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceEffect> {
                 : Optional.of(Growth.MEASURED);
     }
 
-    private static SpaceEffect effectOf(Growth growth, SizeChange change) {
-        return switch (growth) {
-            case ADDS -> SpaceEffect.ADDS;
-            case MEASURED ->
-                    change.isAny() && change.bytes() >= 0
-                            ? SpaceEffect.ADDS
-                            : freesIf(change.isAny());
-            case SLIGHT ->
-                    change.bytes() > SLIGHT_BYTES_MAX
-                            ? SpaceEffect.ADDS
-                            : freesIf(change.shrinksAFamily());
-            case REMOVES -> freesIf(change.isAny());
-        };
+    private static SpaceForecast effectOf(Growth growth, SizeChange change) {
+        long bytes = change.bytes();
+        if (growth == Growth.ADDS
+                || (growth == Growth.MEASURED && change.isAny() && bytes >= 0)
+                || (growth == Growth.SLIGHT && bytes > SLIGHT_BYTES_MAX)) {
+            return SpaceForecast.of(SpaceEffect.ADDS);
+        } else if (!change.isAny()) {
+            return SpaceForecast.of(SpaceEffect.NONE);
+        } else if (growth == Growth.SLIGHT) {
+            return change.shrinksAFamily()
+                    ? new SpaceForecast(SpaceEffect.FREES, Math.min(0, bytes))
+                    : new SpaceForecast(SpaceEffect.NONE, bytes);
+        }
+        return new SpaceForecast(
+                SpaceEffect.FREES, growth == Growth.RELEASES ? Integer.MIN_VALUE : bytes);
     }
 }

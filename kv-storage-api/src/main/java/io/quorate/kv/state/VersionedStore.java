@@ -171,7 +171,7 @@ public final class VersionedStore {
     }
 
     /** Tries a command on the current state, without changing anything. Internal. */
-    public SpaceEffect tryOut(KvCommand command) {
+    public SpaceForecast tryOut(KvCommand command) {
         return queries.read(
                 state ->
                         command.action()

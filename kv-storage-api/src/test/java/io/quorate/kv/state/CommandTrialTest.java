@@ -89,7 +89,7 @@ final class CommandTrialTest implements KvProgram {
     }
 
     private SpaceEffect effect(KvCommand.Action action) {
-        return store.tryOut(new KvCommand(action, Optional.empty(), 1));
+        return store.tryOut(new KvCommand(action, Optional.empty(), 1)).effect();
     }
 
     private SpaceEffect commit(Mutation... mutations) {

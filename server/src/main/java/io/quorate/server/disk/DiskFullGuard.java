@@ -73,6 +73,9 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
 
     private CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
 
+    /** Whether another leader may have let deletions through since the disks last had space. */
+    private boolean mayHaveMissedRemovals = true;
+
     private long snapshotPosition;
     private long retriedNanos;
     private volatile boolean leadsFullVoter;
@@ -138,6 +141,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
         } else {
             unwilling.clear();
             leadsFullVoter = false;
+            mayHaveMissedRemovals = true;
             refuseWrites(Optional.empty());
         }
         if (!hasLog || status.snapshotPosition() != snapshotPosition) {
@@ -160,6 +164,14 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
                         status.node(), voters, engine.quorum(), id -> matched(status, id));
         refuseWrites(policy.refusal());
         leadsFullVoter = voters.stream().anyMatch(voter -> voter.disk() == Disk.FULL);
+        if (policy.refusal().isPresent() && mayHaveMissedRemovals) {
+            history.onRemoval();
+            mayHaveMissedRemovals = false;
+        } else if (policy.refusal().isEmpty()
+                && voters.stream().noneMatch(voter -> voter.disk() == Disk.UNKNOWN)) {
+            screen.forgetGrowth();
+            mayHaveMissedRemovals = false;
+        }
         if (policy.successor().isEmpty()
                 && scheduler.nanoTime() - retriedNanos
                         >= TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) {

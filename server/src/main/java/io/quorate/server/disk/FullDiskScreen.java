@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.MoreExecutors;
 import io.quorate.api.ConsensusError;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.state.SpaceEffect;
+import io.quorate.kv.state.SpaceForecast;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.WriteScreen;
 import java.util.concurrent.CompletableFuture;
@@ -23,13 +24,16 @@ final class FullDiskScreen implements WriteScreen {
 
     static final long ALLOWANCE_BYTES = 8 << 20;
 
+    /** How much the commands that are let through may add to the state, beyond what they free. */
+    static final long GROWTH_BYTES_MAX = 16 << 20;
+
     /** What a command takes in the log beside its own bytes, if it has a sector to itself. */
     private static final int ENTRY_BYTES = 512;
 
     /** A client needs a session to delete, so sessions still open this often without allowance. */
     static final long SESSION_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final Function<KvCommand, SpaceEffect> trial;
+    private final Function<KvCommand, SpaceForecast> trial;
     private final Runnable onRemoval;
     private final LongSupplier nanoTime;
 
@@ -38,13 +42,14 @@ final class FullDiskScreen implements WriteScreen {
 
     private volatile DiskFullPolicy.Refusal refusal = new DiskFullPolicy.Refusal("", false);
     private long allowance = ALLOWANCE_BYTES;
+    private long grownBytes;
     private long sessionNanos;
 
     /**
      * @param onRemoval runs for each command that frees space
      */
     FullDiskScreen(
-            Function<KvCommand, SpaceEffect> trial,
+            Function<KvCommand, SpaceForecast> trial,
             Runnable onRemoval,
             Executor readers,
             LongSupplier nanoTime) {
@@ -62,6 +67,11 @@ final class FullDiskScreen implements WriteScreen {
     /** Call it when the log has given back the space that earlier commands took. */
     synchronized void renewAllowance() {
         allowance = ALLOWANCE_BYTES;
+    }
+
+    /** Call it while the disks have space. */
+    synchronized void forgetGrowth() {
+        grownBytes = 0;
     }
 
     @Override
@@ -84,8 +94,9 @@ final class FullDiskScreen implements WriteScreen {
     }
 
     private void admit(KvCommand command, int bytes, DiskFullPolicy.Refusal now) {
-        SpaceEffect effect = trial.apply(command);
-        if (effect == SpaceEffect.ADDS) {
+        SpaceForecast forecast = trial.apply(command);
+        SpaceEffect effect = forecast.effect();
+        if (effect == SpaceEffect.ADDS || !grow(forecast.grownBytes())) {
             throw now.error().asException();
         } else if (effect == SpaceEffect.FREES) {
             onRemoval.run();
@@ -95,6 +106,12 @@ final class FullDiskScreen implements WriteScreen {
             }
             admitSession();
         }
+    }
+
+    private synchronized boolean grow(long bytes) {
+        boolean fits = grownBytes + bytes <= GROWTH_BYTES_MAX;
+        grownBytes = Math.max(0, grownBytes + (fits ? bytes : 0));
+        return fits;
     }
 
     private synchronized boolean spend(long bytes) {

@@ -1,5 +1,6 @@
 package io.quorate.server.disk;
 
+import io.quorate.runtime.storage.FreeSpace;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.Locale;
@@ -31,14 +32,6 @@ final class Reserve {
     private static final long STEP_BYTES = 8L << 20;
 
     private static final long LOW_BYTES_MAX = 10L << 30;
-
-    /**
-     * The compactions of a large store need this share of its size, up to {@link
-     * #COMPACTION_BYTES_MAX}.
-     */
-    private static final int DATA_DIVISOR = 10;
-
-    private static final long COMPACTION_BYTES_MAX = 1L << 30;
 
     /** Deletions stop when less than the reserve divided by this number is free. */
     private static final int EXHAUSTED_DIVISOR = 4;
@@ -145,7 +138,8 @@ final class Reserve {
                         ? CALM_CHECKS
                         : Math.max(0, checksUntilCalm - 1);
         lastFreeBytes = free;
-        long compaction = Math.min(COMPACTION_BYTES_MAX, dataBytes / DATA_DIVISOR);
+        long compaction =
+                Math.min(FreeSpace.COMPACTION_BYTES_MAX, dataBytes / FreeSpace.COMPACTION_DIVISOR);
         long needed = wanted + Math.max(Math.max(wanted, compaction), segmentBytes);
         // Hysteresis: without it, a temporary file would switch writes off and on.
         needed += full ? wanted / 2 : 0;

@@ -214,7 +214,14 @@ public final class PeerDirectory {
 
     /** Whether a peer has recently reported that it has no space even for deletions. */
     public boolean isDiskExhausted(NodeId peer) {
-        return recent(peer).filter(NodeInfo::getDiskExhausted).isPresent();
+        // An earlier release does not say, and cannot get space back while its disk is full.
+        return recent(peer)
+                .filter(
+                        info ->
+                                info.hasDiskExhausted()
+                                        ? info.getDiskExhausted()
+                                        : info.getDiskFull())
+                .isPresent();
     }
 
     /** Whether a peer has recently reported that writes could fill its disk within seconds. */

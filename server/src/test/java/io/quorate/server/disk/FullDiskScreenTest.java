@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.state.SpaceEffect;
+import io.quorate.kv.state.SpaceForecast;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,10 +16,15 @@ final class FullDiskScreenTest {
     private static final KvCommand.Action OPEN = new KvCommand.OpenSession(1_000);
 
     private SpaceEffect effect = SpaceEffect.NONE;
+    private long grownBytes;
     private long nanos;
     private int removals;
     private final FullDiskScreen screen =
-            new FullDiskScreen(command -> effect, () -> removals++, Runnable::run, () -> nanos);
+            new FullDiskScreen(
+                    command -> new SpaceForecast(effect, grownBytes),
+                    () -> removals++,
+                    Runnable::run,
+                    () -> nanos);
 
     @BeforeEach
     void fill() {
@@ -63,6 +69,21 @@ final class FullDiskScreenTest {
         assertThat(pass(SpaceEffect.UPKEEP)).isEqualTo(PROPOSED);
         screen.renewAllowance();
         assertThat(pass(SpaceEffect.NONE)).isEqualTo(PROPOSED);
+    }
+
+    @Test
+    void deletionsThatAddHistoryWaitUntilSomeIsFreed() {
+        grownBytes = FullDiskScreen.GROWTH_BYTES_MAX;
+        assertThat(pass(SpaceEffect.FREES)).isEqualTo(PROPOSED);
+        grownBytes = 1;
+        screen.renewAllowance();
+        assertThat(pass(SpaceEffect.FREES)).contains("disk full");
+        assertThat(pass(SpaceEffect.NONE)).contains("disk full");
+
+        grownBytes = -1;
+        assertThat(pass(SpaceEffect.FREES)).isEqualTo(PROPOSED);
+        grownBytes = 1;
+        assertThat(pass(SpaceEffect.FREES)).isEqualTo(PROPOSED);
     }
 
     @Test

@@ -25,6 +25,7 @@ public final class EtcdProgram implements BatchProgram {
     public static final Bytes WRITE = Bytes.utf8("write");
 
     private static final int SCALE = 1_024;
+    private static final int TRIED_STEPS_MAX = 6;
 
     private static final int NEWEST_VERSION = 2;
 
@@ -98,16 +99,34 @@ public final class EtcdProgram implements BatchProgram {
         return new Run(context, allowance, version).serve(requests, writes);
     }
 
-    /** As etcd does when it is out of space, this refuses puts and new leases. */
+    /**
+     * As etcd does when it is out of space, this refuses puts and new leases. It also refuses a
+     * deletion that takes many steps: each key adds to the history, and no compaction can begin
+     * before its end.
+     */
     @Override
     public Growth tryOut(ProgramContext context, List<Bytes> arguments) {
-        if (!arguments.isEmpty()
-                && Request.decodeAll(arguments.get(arguments.size() - 1)).stream()
-                        .anyMatch(EtcdProgram::mayAdd)) {
+        List<Request> requests =
+                arguments.isEmpty()
+                        ? List.of()
+                        : Request.decodeAll(arguments.get(arguments.size() - 1));
+        if (requests.stream().anyMatch(EtcdProgram::mayAdd)) {
             return Growth.ADDS;
         }
         run(context, arguments);
-        return Growth.REMOVES;
+        for (int step = 1;
+                !new Run(context, Allowance.ofCall(scale), version).resumeDeletion();
+                step++) {
+            if (step == TRIED_STEPS_MAX) {
+                return Growth.ADDS;
+            }
+        }
+        if (requests.stream().allMatch(request -> request instanceof Request.Renew)) {
+            return Growth.SLIGHT;
+        }
+        return requests.stream().allMatch(request -> request instanceof Request.Compact)
+                ? Growth.RELEASES
+                : Growth.REMOVES;
     }
 
     private static boolean mayAdd(Request request) {

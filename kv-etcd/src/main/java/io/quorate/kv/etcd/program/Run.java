@@ -96,6 +96,13 @@ final class Run {
         finish();
     }
 
+    /** Takes a step of the deletion in progress, and returns whether none is left. */
+    boolean resumeDeletion() {
+        boolean isDone = deletions.resume();
+        head.store(meta);
+        return isDone;
+    }
+
     private void finish() {
         long dueMillis =
                 head.deletion.isPresent() ? 0 : Math.min(leases.wakeMillis(), sweeper.wakeMillis());

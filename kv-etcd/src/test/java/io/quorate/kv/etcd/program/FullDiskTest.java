@@ -52,7 +52,25 @@ class FullDiskTest {
     }
 
     private SpaceEffect effect(Request request) {
-        return store.tryOut(command(EtcdProgram.WRITE, request.encode()));
+        return store.tryOut(command(EtcdProgram.WRITE, request.encode())).effect();
+    }
+
+    @Test
+    void aDeletionIsJudgedWholeAndARenewalFreesNothing() {
+        apply(command(EtcdProgram.WRITE, new Request.Grant(7, 60).encode()));
+        for (int i = 0; i < 6_000; i++) {
+            Bytes key = Bytes.utf8((i < 1_000 ? "a" : "b") + i + "k".repeat(2_000));
+            apply(
+                    command(
+                            EtcdProgram.WRITE,
+                            new Request.Put(key, KEY, 0, false, false, false).encode()));
+        }
+        Request few = new Request.Delete(new KeySpan(Bytes.utf8("a"), Bytes.utf8("b")), false);
+
+        assertThat(store.tryOut(command(EtcdProgram.WRITE, few.encode())).grownBytes())
+                .isGreaterThan(4_000_000);
+        assertThat(effect(new Request.Delete(KeySpan.ALL, false))).isEqualTo(SpaceEffect.ADDS);
+        assertThat(effect(new Request.Renew(7))).isEqualTo(SpaceEffect.NONE);
     }
 
     @Test

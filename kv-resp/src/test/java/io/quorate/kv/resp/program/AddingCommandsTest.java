@@ -83,6 +83,6 @@ class AddingCommandsTest {
                 transaction(
                         "set s 1; rpush l a b c; xadd x 1-1 f v; xgroup create x g 0; xreadgroup group g c streams x >"));
 
-        assertThat(store.tryOut(transaction(commands))).isEqualTo(expected);
+        assertThat(store.tryOut(transaction(commands)).effect()).isEqualTo(expected);
     }
 }
