@@ -165,9 +165,14 @@ final class JsonCall implements Call {
             return;
         }
         try {
-            stream(json.next())
+            String piece = json.next();
+            if (unread.reserveAnySize(piece.length()).isPresent()) {
+                throw new IOException("the node has no memory for the next piece");
+            }
+            stream(piece)
                     .addListener(
                             written -> {
+                                unread.releaseAll();
                                 if (!written.isSuccess()) {
                                     exchange.abort();
                                 }

@@ -74,10 +74,14 @@ final class ReplyMemory {
                         || heapBytes + bytes <= SMALL_BYTES
                         || (heapBytes + bytes <= heapBytesMax
                                 && buffers.heldBytes() + bytes <= buffers.bytesMax() / 2);
-        if (!prefersHeap && spooled.hasRoom()) {
+        // A list cannot come back from the spool, so the heap goes first if it may have more room.
+        if (!prefersHeap && spooled.hasRoom(buffers.bytesMax())) {
             return false;
         }
         if (!share.tryAdd(bytes)) {
+            if (spooled.hasRoom(heapBytes + bytes)) {
+                return false;
+            }
             throw Errors.noRoomForReply();
         }
         heapBytes += bytes;

@@ -61,21 +61,22 @@ public final class Spool implements AutoCloseable {
         return limit;
     }
 
-    synchronized boolean hasRoom() {
-        return limit.heldBytes() + BLOCK_BYTES < limit.bytesMax()
-                && (used.nextClearBit(0) < fileBlocks || canGrow());
+    synchronized boolean hasRoom(long bytes) {
+        long unusedBytes = (long) BLOCK_BYTES * (fileBlocks - used.cardinality());
+        return limit.heldBytes() + bytes < limit.bytesMax()
+                && (unusedBytes >= bytes || canGrow(bytes - unusedBytes));
     }
 
-    private boolean canGrow() {
+    private boolean canGrow(long bytes) {
         File disk = folder.get().toFile();
-        return disk.getUsableSpace() > Math.min(FREE_BYTES_MIN, disk.getTotalSpace() / 4);
+        return disk.getUsableSpace() - bytes > Math.min(FREE_BYTES_MIN, disk.getTotalSpace() / 4);
     }
 
     /** Takes a free block, and returns its number. */
     synchronized int allocate() throws IOException {
         int block = used.nextClearBit(0);
         if (block == fileBlocks) {
-            if (!canGrow()) {
+            if (!canGrow(BLOCK_BYTES)) {
                 throw new IOException("the disk has too little free space");
             }
             if (file == null) {

@@ -56,8 +56,8 @@ public final class SpooledReply implements AutoCloseable {
         this.spool = spool;
     }
 
-    boolean hasRoom() {
-        return spool != null && spool.hasRoom();
+    boolean hasRoom(long bytes) {
+        return spool != null && spool.hasRoom(bytes);
     }
 
     /** Begins a list for the field with this number. Not for {@link #NONE}. */

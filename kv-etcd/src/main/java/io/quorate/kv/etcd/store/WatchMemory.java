@@ -33,7 +33,7 @@ final class WatchMemory {
 
     /** The most memory that the events of one revision may take in a {@link Round}. */
     long revisionBytesMax() {
-        return buffers.bytesMax() / 4;
+        return buffers.bytesMax() / 2;
     }
 
     /**
