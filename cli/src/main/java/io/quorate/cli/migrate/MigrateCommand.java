@@ -104,7 +104,9 @@ final class MigrateCommand extends BaseCommand {
         } finally {
             progress.clear();
         }
-        target.end();
+        if (result.isComplete()) {
+            target.end();
+        }
         report(toJson(result.fields()), result.text());
         return result.isComplete() ? ExitCode.DONE : ExitCode.FAILED;
     }

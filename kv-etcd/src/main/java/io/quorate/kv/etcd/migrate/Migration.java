@@ -55,7 +55,7 @@ final class Migration {
         } catch (SourceException e) {
             throw failure(e);
         } catch (EtcdException e) {
-            throw new MigrationException(FAILED, "the cluster refuses the copy: " + e.getMessage());
+            throw failure("the cluster refuses the copy: " + e.getMessage());
         } catch (InterruptedException e) {
             throw failure("interrupted");
         }

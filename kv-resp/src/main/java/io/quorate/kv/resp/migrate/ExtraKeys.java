@@ -5,10 +5,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Finds the keys that the cluster has and the source lacks, and names or deletes them. */
 final class ExtraKeys {
     private static final int KEYS_OF_SCAN = 256;
+
+    /** The errors for a key that belongs to another shard, or that the user may not see. */
+    private static final Pattern OF_OTHERS =
+            Pattern.compile("(?s)(MOVED|ASK) .*|NOPERM .*\\bkeys?\\b.*");
 
     private final Cluster cluster;
     private final SourceLink link;
@@ -22,16 +27,9 @@ final class ExtraKeys {
         this.deletes = deletes;
     }
 
-    /**
-     * Compares one database of the cluster.
-     *
-     * @param isInSource false if the source has no keys in that database, and may not have it at
-     *     all
-     */
-    void compare(int database, boolean isInSource) throws IOException {
-        if (isInSource) {
-            link.select(database);
-        }
+    /** Compares one database of the cluster. */
+    void compare(int database) throws IOException {
+        boolean isInSource = select(database);
         String cursor = "0";
         do {
             List<SourceReply> page =
@@ -47,14 +45,29 @@ final class ExtraKeys {
         } while (!cursor.equals("0"));
     }
 
-    /** An error is no absence: the key belongs to another shard, or the user may not see it. */
+    /** Returns false if the source has no such database. */
+    private boolean select(int database) throws IOException {
+        try {
+            link.select(database);
+            return true;
+        } catch (Source.Refusal e) {
+            if (String.valueOf(e.getMessage()).contains("DB index is out of range")) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     private static List<Bytes> absent(Source source, List<Bytes> names) throws IOException {
         for (Bytes name : names) {
             source.send("EXISTS", name);
         }
         List<Bytes> absent = new ArrayList<>();
         for (Bytes name : names) {
-            if (source.read().integer(1) == 0) {
+            SourceReply reply = source.read();
+            if (reply.isError() && !OF_OTHERS.matcher(reply.text()).matches()) {
+                throw new Source.Refusal("EXISTS", reply.text());
+            } else if (reply.integer(1) == 0) {
                 absent.add(name);
             }
         }

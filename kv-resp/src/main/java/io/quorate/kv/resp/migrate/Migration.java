@@ -177,9 +177,7 @@ final class Migration {
                 new ExtraKeys(
                         cluster, link, tally, flags.contains(RespMigrationProvider.DELETE_EXTRA));
         for (int database : databases) {
-            // Even an empty shard is asked, since it answers only for its own slots.
-            extra.compare(
-                    database, database == 0 || link.check().databases().containsKey(database));
+            extra.compare(database);
         }
     }
 

@@ -176,4 +176,28 @@ class SourceChecksTest implements MigrationTarget {
         assertThat(cluster.ask("exists", "done ")).isEqualTo(deletes ? ":0" : ":1");
         assertThat(cluster.ask("exists", "kept", "foreign")).isEqualTo(":2");
     }
+
+    @Test
+    void aDatabaseThatInfoOmitsIsStillAskedBeforeItsKeysAreDeleted() {
+        source.ask("set", "k", "v");
+        source.database = 1;
+        source.ask("set", "kept", "v");
+
+        cluster.database = 1;
+        cluster.ask("set", "kept", "v");
+        server.replies.put("INFO", FakeSource.bulk("run_id:first\r\ndb0:keys=1,expires=0\r\n"));
+
+        migrate("--replace", "--delete-extra");
+        assertThat(cluster.ask("exists", "kept")).isEqualTo(":1");
+    }
+
+    @Test
+    void aSourceThatCannotSayWhetherItHasAKeyFailsTheCopy() {
+        source.ask("set", "k", "v");
+        cluster.ask("set", "done", "old");
+        server.replies.put("EXISTS", "-BUSY a script is running\r\n");
+
+        assertThatThrownBy(() -> migrate("--delete-extra")).hasMessageContaining("BUSY");
+        assertThat(cluster.ask("exists", "done")).isEqualTo(":1");
+    }
 }
