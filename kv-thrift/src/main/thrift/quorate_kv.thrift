@@ -419,6 +419,10 @@ struct FrontEndStatus {
   4: optional i32 connections
   // The calls or commands since the node started, including refused ones.
   5: i64 calls
+  // Whether a client needs neither a user nor a certificate.
+  6: bool open
+  // The largest request; absent if the protocol has no limit of its own.
+  7: optional i64 request_bytes_max
 }
 
 struct ProgramStatus {
