@@ -1,0 +1,109 @@
+package io.quorate.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * A parser under test. The rule: every input gives a result or a clean refusal, within a cap on
+ * time and memory. Each build replays the seeds and the {@link Corpus}; with {@code
+ * quorate.fuzz.seconds}, Jazzer {@link Search searches} on from them.
+ */
+public abstract class FuzzTarget {
+
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    /** Valid inputs, made by the product's own encoders. */
+    protected abstract List<byte[]> seeds() throws Exception;
+
+    /**
+     * Parses on the calling thread, and catches only the refusal that the parser documents.
+     *
+     * @return whether the input gave a result
+     */
+    protected abstract boolean parse(byte[] input) throws Exception;
+
+    /** Words that the search inserts into inputs. */
+    protected List<String> dictionary() {
+        return List.of();
+    }
+
+    protected int inputBytesMax() {
+        return 4096;
+    }
+
+    /** The cap on all that one input allocates, garbage included. */
+    protected long allocatedBytesMax() {
+        return 32 << 20;
+    }
+
+    /** The cap on the processor time of one input, to which a pause of the machine does not add. */
+    protected Duration timeMax() {
+        return Duration.ofSeconds(5);
+    }
+
+    @Test
+    final void seedsGiveResults() throws Exception {
+        assertThat(seeds()).isNotEmpty();
+        for (byte[] seed : seeds()) {
+            assertThat(replay(seed)).as("the result of %s", inBase64(seed)).isTrue();
+        }
+    }
+
+    @Test
+    final void keptInputsGiveResultsOrCleanRefusals() throws IOException {
+        for (byte[] input : Corpus.of(getClass()).inputs()) {
+            replay(input);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = Search.SECONDS, matches = "[1-9][0-9]*")
+    final void searchFindsNothing() throws Exception {
+        new Search(this).run();
+    }
+
+    private boolean replay(byte[] input) {
+        try {
+            return parseWithinCaps(input);
+        } catch (Exception | Error failure) {
+            throw new AssertionError("failed on " + inBase64(input), failure);
+        }
+    }
+
+    private static String inBase64(byte[] input) {
+        return "the input (Base64) " + Base64.getEncoder().encodeToString(input);
+    }
+
+    final boolean parseWithinCaps(byte[] input) throws Exception {
+        Cost cost = measure(input);
+        if (cost.bytes > allocatedBytesMax() || cost.nanos > timeMax().toNanos()) {
+            // The first input to reach some code also pays for loading its classes.
+            cost = measure(input);
+            assertThat(cost.bytes).as("allocated bytes").isLessThanOrEqualTo(allocatedBytesMax());
+            assertThat(Duration.ofNanos(cost.nanos))
+                    .as("processor time")
+                    .isLessThanOrEqualTo(timeMax());
+        }
+        return cost.hasResult;
+    }
+
+    private record Cost(boolean hasResult, long bytes, long nanos) {}
+
+    private Cost measure(byte[] input) throws Exception {
+        long bytes = THREADS.getCurrentThreadAllocatedBytes();
+        long nanos = THREADS.getCurrentThreadCpuTime();
+        boolean hasResult = parse(input.clone());
+        return new Cost(
+                hasResult,
+                THREADS.getCurrentThreadAllocatedBytes() - bytes,
+                THREADS.getCurrentThreadCpuTime() - nanos);
+    }
+}

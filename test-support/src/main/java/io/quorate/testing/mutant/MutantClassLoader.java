@@ -1,0 +1,148 @@
+package io.quorate.testing.mutant;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.tools.FileObject;
+import javax.tools.ForwardingJavaFileManager;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+
+/** Loads the product with a mistake in one of its sources, beside the product as it is. */
+public final class MutantClassLoader extends ClassLoader {
+
+    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+
+    /** Shared, since it keeps the jars of the class path open and indexed. */
+    private static final JavaFileManager CLASS_PATH =
+            COMPILER.getStandardFileManager(null, null, null);
+
+    private final Map<String, ByteArrayOutputStream> compiled;
+    private final Predicate<String> isReloaded;
+    private Consumer<Class<?>> listener = loaded -> {};
+
+    private MutantClassLoader(
+            Map<String, ByteArrayOutputStream> compiled, Predicate<String> isReloaded) {
+        super(MutantClassLoader.class.getClassLoader());
+        this.compiled = compiled;
+        this.isReloaded = isReloaded;
+    }
+
+    /**
+     * Plants a mistake.
+     *
+     * @param right code that occurs once in the source; line breaks and indentation do not matter
+     * @param wrong the code that takes its place
+     * @param isReloaded accepts the names of the changed classes, and of those that use them
+     */
+    public static MutantClassLoader of(
+            Path source, String right, String wrong, Predicate<String> isReloaded)
+            throws IOException {
+        Matcher matcher = pattern(right).matcher(Files.readString(source));
+        long places = matcher.results().count();
+        if (places != 1) {
+            throw new IllegalArgumentException(
+                    source + " has '" + right + "' " + places + " times, not once");
+        }
+        String mutated = matcher.reset().replaceFirst(Matcher.quoteReplacement(wrong));
+        return new MutantClassLoader(compile(source, mutated), isReloaded);
+    }
+
+    private static Pattern pattern(String code) {
+        return Pattern.compile(
+                Arrays.stream(code.replaceAll("([(.])", "$1 ").strip().split("\\s+", -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("\\s*")));
+    }
+
+    private static synchronized Map<String, ByteArrayOutputStream> compile(
+            Path file, String source) {
+        JavaFileObject unit =
+                new SimpleJavaFileObject(
+                        URI.create("string:///" + file.getFileName()), JavaFileObject.Kind.SOURCE) {
+                    @Override
+                    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+                        return source;
+                    }
+                };
+        ClassesInMemory output = new ClassesInMemory();
+        StringWriter problems = new StringWriter();
+        List<String> options =
+                List.of("-g", "-proc:none", "-implicit:none", "-XDstringConcat=inline");
+        if (!COMPILER.getTask(problems, output, null, options, null, List.of(unit)).call()) {
+            throw new IllegalArgumentException(problems.toString());
+        }
+        return output.classes;
+    }
+
+    private static final class ClassesInMemory extends ForwardingJavaFileManager<JavaFileManager> {
+        final Map<String, ByteArrayOutputStream> classes = new HashMap<>();
+
+        ClassesInMemory() {
+            super(CLASS_PATH);
+        }
+
+        @Override
+        public JavaFileObject getJavaFileForOutput(
+                Location location, String name, JavaFileObject.Kind kind, FileObject sibling) {
+            return new SimpleJavaFileObject(URI.create("bytes:///" + name), kind) {
+                @Override
+                public OutputStream openOutputStream() {
+                    return classes.computeIfAbsent(name, absent -> new ByteArrayOutputStream());
+                }
+            };
+        }
+    }
+
+    /** Passes each class that is reloaded from now on to a listener. */
+    public void onReload(Consumer<Class<?>> listener) {
+        this.listener = listener;
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (!isReloaded.test(name)) {
+            return super.loadClass(name, resolve);
+        }
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
+            }
+            byte[] bytes =
+                    compiled.containsKey(name) ? compiled.get(name).toByteArray() : original(name);
+            Class<?> defined = defineClass(name, bytes, 0, bytes.length);
+            listener.accept(defined);
+            return defined;
+        }
+    }
+
+    private byte[] original(String name) throws ClassNotFoundException {
+        try (InputStream in = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
+            if (in == null) {
+                throw new ClassNotFoundException(name);
+            }
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
