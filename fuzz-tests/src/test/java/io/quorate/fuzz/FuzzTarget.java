@@ -3,10 +3,8 @@ package io.quorate.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -51,35 +49,20 @@ public abstract class FuzzTarget {
 
     @Test
     final void seedsGiveResults() throws Exception {
-        assertThat(seeds()).isNotEmpty();
-        for (byte[] seed : seeds()) {
-            assertThat(replay(seed)).as("the result of %s", inBase64(seed)).isTrue();
-        }
+        List<byte[]> seeds = seeds();
+        assertThat(seeds).isNotEmpty();
+        assertThat(new Replay(this).refusedOf(seeds)).as("refused seeds, in Base64").isEmpty();
     }
 
     @Test
-    final void keptInputsGiveResultsOrCleanRefusals() throws IOException {
-        for (byte[] input : Corpus.of(getClass()).inputs()) {
-            replay(input);
-        }
+    final void keptInputsGiveResultsOrCleanRefusals() throws Exception {
+        new Replay(this).refusedOf(Corpus.of(getClass()).inputs());
     }
 
     @Test
     @EnabledIfSystemProperty(named = Search.SECONDS, matches = "[1-9][0-9]*")
     final void searchFindsNothing() throws Exception {
-        new Search(this).run();
-    }
-
-    private boolean replay(byte[] input) {
-        try {
-            return parseWithinCaps(input);
-        } catch (Exception | Error failure) {
-            throw new AssertionError("failed on " + inBase64(input), failure);
-        }
-    }
-
-    private static String inBase64(byte[] input) {
-        return "the input (Base64) " + Base64.getEncoder().encodeToString(input);
+        new Search(this, 20).run(Integer.getInteger(Search.SECONDS));
     }
 
     final boolean parseWithinCaps(byte[] input) throws Exception {

@@ -2,8 +2,10 @@ package io.quorate.fuzz;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -22,39 +24,77 @@ final class Search {
 
     static final String SECONDS = "quorate.fuzz.seconds";
 
+    /**
+     * Jazzer's detectors of faults that need a library which Quorate lacks, or reflection, or
+     * {@code Unsafe}. Those of path traversal, connections, commands and regular expressions stay.
+     */
+    private static final String UNUSED_SANITIZERS =
+            Stream.of(
+                            "ClojureLangHooks",
+                            "Deserialization",
+                            "ExpressionLanguageInjection",
+                            "LdapInjection",
+                            "NamingContextLookup",
+                            "ReflectiveCall",
+                            "RegexRoadblocks",
+                            "ScriptEngineInjection",
+                            "SqlInjection",
+                            "TemplateInjection",
+                            "UnsafeSanitizer",
+                            "XPathInjection",
+                            "XmlParserSsrfGuidance")
+                    .map(name -> "com.code_intelligence.jazzer.sanitizers." + name)
+                    .collect(joining(File.pathSeparator));
+
+    /** In a shorter search, the optimizing compiler costs more than it gains. */
+    private static final int SECONDS_WORTH_OPTIMIZING = 300;
+
     private final FuzzTarget target;
     private final Corpus corpus;
     private final Path folder;
+    private final int findingsMax;
 
-    Search(FuzzTarget target) {
+    Search(FuzzTarget target, int findingsMax) {
+        this.findingsMax = findingsMax;
         this.target = target;
         this.corpus = Corpus.of(target.getClass());
         this.folder = Path.of("target/fuzz", target.getClass().getSimpleName()).toAbsolutePath();
     }
 
-    void run() throws Exception {
+    void run(int seconds) throws Exception {
         Path inputs = Files.createDirectories(folder.resolve("inputs"));
         List<byte[]> known = new ArrayList<>(target.seeds());
         known.addAll(corpus.inputs());
+        int longest = target.inputBytesMax();
         for (int i = 0; i < known.size(); i++) {
             Files.write(inputs.resolve("known-" + i), known.get(i));
+            longest = Math.max(longest, known.get(i).length);
         }
+        // libFuzzer cuts what is longer, seeds too.
+        String lengthMax = "-max_len=" + longest;
         List<String> options =
                 new ArrayList<>(
                         List.of(
-                                "--keep_going=20",
-                                "-max_total_time=" + Integer.getInteger(SECONDS),
+                                "--keep_going=" + findingsMax,
+                                "-max_total_time=" + seconds,
                                 "-print_final_stats=1",
+                                lengthMax,
                                 inputs.toString()));
         if (!target.dictionary().isEmpty()) {
             options.add("-dict=" + writeDictionary());
         }
-        jazzer("search.log", options);
+        jazzer("search.log", seconds >= SECONDS_WORTH_OPTIMIZING, options);
         if (Boolean.getBoolean("quorate.regenerate")) {
             Path covering = Files.createTempDirectory(folder, "covering");
             jazzer(
                     "merge.log",
-                    List.of("-merge=1", "-use_counters=0", covering.toString(), inputs.toString()));
+                    false,
+                    List.of(
+                            "-merge=1",
+                            "-use_counters=0",
+                            lengthMax,
+                            covering.toString(),
+                            inputs.toString()));
             corpus.keep(covering);
         }
     }
@@ -68,7 +108,7 @@ final class Search {
                         .toList());
     }
 
-    private void jazzer(String logName, List<String> options)
+    private void jazzer(String logName, boolean optimizes, List<String> options)
             throws IOException, InterruptedException {
         Path log = folder.resolve(logName);
         ProcessBuilder builder =
@@ -77,15 +117,19 @@ final class Search {
                         "-ea",
                         "-Xmx512m",
                         "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=" + (optimizes ? 4 : 1),
                         "-XX:-OmitStackTraceInFastThrow",
                         "com.code_intelligence.jazzer.Jazzer",
                         "--target_class=" + JazzerEntry.class.getName(),
                         "--target_args=" + target.getClass().getName(),
                         "--instrumentation_includes=io.quorate.**",
+                        "--custom_hook_includes=io.quorate.**",
+                        "--disabled_hooks=" + UNUSED_SANITIZERS,
                         "--reproducer_path=" + folder,
                         "-artifact_prefix=" + folder + "/",
-                        "-max_len=" + target.inputBytesMax(),
-                        "-timeout=120");
+                        // The heap has its own limit; the process also holds the JVM's memory.
+                        "-rss_limit_mb=0",
+                        "-timeout=60");
         builder.command().addAll(options);
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         Process jazzer =
