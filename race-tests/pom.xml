@@ -56,18 +56,46 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The tests reach into every module that the command brings. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The tests reach into every module that the command brings. -->
             <id>analyze</id>
             <phase>none</phase>
+          </execution>
+          <execution>
+            <!-- Lincheck keeps some of its types in a jar within its jar, and loads that itself. -->
+            <id>lincheck-bootstrap</id>
+            <phase>generate-test-sources</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>org.jetbrains.lincheck</includeGroupIds>
+              <includes>bootstrap.jar</includes>
+              <outputDirectory>${project.build.directory}/lincheck</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>--module-path=${project.build.directory}/lincheck/bootstrap.jar</arg>
+                <arg>--add-modules=bootstrap</arg>
+              </compilerArgs>
+            </configuration>
           </execution>
         </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <argLine>${test.jvm} -Djdk.attach.allowAttachSelf -XX:+EnableDynamicAgentLoading</argLine>
           <systemPropertyVariables>
             <quorate.schedules.factor>${quorate.schedules.factor}</quorate.schedules.factor>
           </systemPropertyVariables>

@@ -1,7 +1,6 @@
 package io.quorate.races;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.testing.mutant.MutantClassLoader;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jetbrains.lincheck.LincheckAssertionError;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -31,6 +29,7 @@ final class PlantedRaces implements TestTemplateInvocationContextProvider {
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
             ExtensionContext context) {
+        Agent.install();
         Planted[] races = context.getRequiredTestMethod().getAnnotation(RaceTest.class).value();
         assertThat(races).as("planted races").isNotEmpty();
         return Stream.concat(
@@ -43,7 +42,12 @@ final class PlantedRaces implements TestTemplateInvocationContextProvider {
 
         @Override
         public String getDisplayName(int index) {
-            return "finds in " + race.in().getSimpleName() + ": " + race.wrong();
+            return "finds in "
+                    + race.in().getSimpleName()
+                    + ": "
+                    + race.right()
+                    + " -> "
+                    + race.wrong();
         }
 
         @Override
@@ -58,23 +62,22 @@ final class PlantedRaces implements TestTemplateInvocationContextProvider {
                 ExtensionContext context)
                 throws IOException, ReflectiveOperationException {
             invocation.skip();
-            MutantClassLoader mutant =
+            ClassLoader mutant =
                     MutantClassLoader.of(
-                            sourceOf(race.in()),
-                            race.right(),
-                            race.wrong(),
-                            LincheckCaches::isOfProduct);
-            try (LincheckCaches caches = new LincheckCaches()) {
-                mutant.onReload(caches::prefer);
+                            sourceOf(race.in()), race.right(), race.wrong(), Agent::isUnderTest);
+            Agent.forgetSourceOf(race.in());
+            try {
                 Class<?> test = mutant.loadClass(call.getTargetClass().getName());
-                Method method = test.getDeclaredMethod(call.getExecutable().getName());
-                Object instance = ReflectionSupport.newInstance(test);
-                assertThatThrownBy(
-                                () -> ReflectionSupport.invokeMethod(method, instance),
-                                "%s",
-                                getDisplayName(0))
-                        .isInstanceOf(LincheckAssertionError.class);
+                ReflectionSupport.invokeMethod(
+                        test.getDeclaredMethod(call.getExecutable().getName()),
+                        ReflectionSupport.newInstance(test));
+            } catch (RaceFound found) {
+                System.out.println("schedule " + found.schedule() + " " + getDisplayName(0));
+                return;
+            } finally {
+                Agent.forgetSourceOf(race.in());
             }
+            throw new AssertionError("no schedule " + getDisplayName(0));
         }
     }
 

@@ -2,11 +2,14 @@ package io.quorate.races;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.jetbrains.lincheck.Lincheck;
 
 /**
- * Runs a scenario under the schedules that Lincheck chooses. A scenario creates all its objects
- * itself, and does the same in each run of a schedule.
+ * Runs a scenario under controlled schedules, which are the same in each build. A scenario creates
+ * all its objects itself, and does the same in each run of a schedule.
+ *
+ * <p>Time stands still: {@link System#nanoTime} is constant, and no timed wait, park or join times
+ * out, so a lost notification is a deadlock. Fakes must hand over work through locks or volatile
+ * fields, as real executors do; otherwise the product seems to have a data race.
  */
 public final class Schedules {
 
@@ -19,13 +22,9 @@ public final class Schedules {
         void run() throws Exception;
     }
 
-    /**
-     * Fails if the scenario throws or deadlocks in one of the schedules.
-     *
-     * @param scenario a lambda; Lincheck does not instrument the target of a method reference
-     */
+    /** Fails if the scenario throws, hangs, or meets a data race of the product. */
     public static void explore(int schedules, Action scenario) {
-        Lincheck.runConcurrentTest(schedules * FACTOR, () -> run(scenario));
+        Exploration.run(schedules * FACTOR, () -> run(scenario));
     }
 
     /** Runs each action on a thread of its own, waits for all, and throws what one has thrown. */

@@ -4,6 +4,7 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
+import io.quorate.api.Burst;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.ArrayList;
@@ -16,48 +17,90 @@ class MailboxRaceTest {
                     in = Mailbox.class,
                     right = "notifyAll(); scheduled = !waiting.isEmpty() && !closed;",
                     wrong = "notifyAll(); scheduled = false;"))
-    void eachItemIsProcessedOnce() {
+    void eachItemIsProcessedOnceAndInOrder() {
         explore(
-                100,
+                150,
                 () -> {
-                    List<Integer> done = new ArrayList<>();
-                    Mailbox<Integer> mailbox =
-                            new Mailbox<>(new InlineLanes(), batch -> done.addAll(batch));
-                    mailbox.open();
-                    concurrently(() -> mailbox.put(1), () -> mailbox.putAndWork(2));
-                    check(
-                            done.size() == 2 && done.contains(1) && done.contains(2),
-                            "each item is processed once");
+                    World world = new World();
+                    concurrently(
+                            () -> {
+                                world.mailbox.put(1);
+                                world.mailbox.putLong(2);
+                            },
+                            () -> world.mailbox.putAndWork(3),
+                            () -> {
+                                world.mailbox.open();
+                                world.lanes.settle();
+                            });
+                    world.checkAllDone();
                 });
     }
 
-    private static final class InlineLanes implements Lanes {
-        @Override
-        public void loop(Runnable task) {
-            task.run();
-        }
+    @RaceTest(@Planted(in = Mailbox.class, right = "if (!postponed) { return; }", wrong = ""))
+    void burstHoldsUpNoOtherThread() {
+        explore(
+                150,
+                () -> {
+                    World world = new World();
+                    world.mailbox.open();
+                    concurrently(
+                            () ->
+                                    Burst.run(
+                                            () -> {
+                                                world.mailbox.put(1);
+                                                world.mailbox.put(2);
+                                            }),
+                            () -> world.mailbox.putAndWork(3),
+                            world.lanes::settle);
+                    world.checkAllDone();
+                });
+    }
 
-        @Override
-        public void loopAfter(long delayNanos, Runnable task) {
-            throw new UnsupportedOperationException();
-        }
+    @RaceTest({
+        @Planted(in = Mailbox.class, right = "notifyAll();", wrong = ""),
+        @Planted(
+                in = Mailbox.class,
+                right = "closed = true; awaitWorker();",
+                wrong = "closed = true;"),
+        @Planted(in = Mailbox.class, right = "synchronized List<T> close", wrong = "List<T> close")
+    })
+    void closeAwaitsTheBatchAndReturnsTheRest() {
+        explore(
+                150,
+                () -> {
+                    World world = new World();
+                    world.mailbox.open();
+                    List<Integer> accepted = new ArrayList<>();
+                    List<Integer> seen = new ArrayList<>();
+                    concurrently(
+                            () -> {
+                                if (world.mailbox.putAndWork(1)) {
+                                    accepted.add(1);
+                                }
+                                if (world.mailbox.put(2)) {
+                                    accepted.add(2);
+                                }
+                            },
+                            world.lanes::settle,
+                            () -> {
+                                List<Integer> left = world.mailbox.close();
+                                seen.addAll(world.done);
+                                seen.addAll(left);
+                            });
+                    world.lanes.settle();
+                    check(seen.equals(accepted), "an accepted item is processed, or returned");
+                });
+    }
 
-        @Override
-        public void apply(Runnable task) {
-            task.run();
-        }
+    private static final class World {
+        final QueuedLanes lanes = new QueuedLanes();
+        final List<Integer> done = new ArrayList<>();
+        final Mailbox<Integer> mailbox = new Mailbox<>(lanes, done::addAll);
 
-        @Override
-        public void background(Runnable task) {
-            task.run();
+        void checkAllDone() {
+            lanes.settle();
+            check(done.size() == 3 && done.containsAll(List.of(1, 2, 3)), "each item once");
+            check(done.indexOf(1) < done.indexOf(2), "the items of a thread keep their order");
         }
-
-        @Override
-        public long nanoTime() {
-            return 0;
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +36,6 @@ public final class MutantClassLoader extends ClassLoader {
 
     private final Map<String, ByteArrayOutputStream> compiled;
     private final Predicate<String> isReloaded;
-    private Consumer<Class<?>> listener = loaded -> {};
 
     private MutantClassLoader(
             Map<String, ByteArrayOutputStream> compiled, Predicate<String> isReloaded) {
@@ -112,11 +110,6 @@ public final class MutantClassLoader extends ClassLoader {
         }
     }
 
-    /** Passes each class that is reloaded from now on to a listener. */
-    public void onReload(Consumer<Class<?>> listener) {
-        this.listener = listener;
-    }
-
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (!isReloaded.test(name)) {
@@ -129,9 +122,7 @@ public final class MutantClassLoader extends ClassLoader {
             }
             byte[] bytes =
                     compiled.containsKey(name) ? compiled.get(name).toByteArray() : original(name);
-            Class<?> defined = defineClass(name, bytes, 0, bytes.length);
-            listener.accept(defined);
-            return defined;
+            return defineClass(name, bytes, 0, bytes.length);
         }
     }
 
