@@ -33,7 +33,9 @@ public enum Fix {
     SUBSCRIBER_COUNTS(4),
 
     /** A command that fills a key also serves the clients that are blocked on it. */
-    HANDOVER(4);
+    HANDOVER(4),
+    /** RESTORE counts the groups, consumers and pending entries of a stream towards its limits. */
+    RESTORED_GROUPS(4);
 
     private static final List<Fix> ALL = List.of(values());
 

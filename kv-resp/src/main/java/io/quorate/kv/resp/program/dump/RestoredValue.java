@@ -75,9 +75,13 @@ final class RestoredValue implements ValueVisitor {
         if (type != Type.STRING || !db.all().has(Fix.CALL_LIMITS)) {
             db.checkElementSize(part);
         }
+        countPart();
+        return part;
+    }
+
+    private void countPart() {
         db.budget().checkMemory(++parts, bytes);
         db.budget().spend(PART_STEPS);
-        return part;
     }
 
     private static void requireDistinct(List<Bytes> names, int step) {
@@ -108,6 +112,13 @@ final class RestoredValue implements ValueVisitor {
     public void item(StreamContents.Item item) {
         item.fieldsAndValues().forEach(this::checked);
         items.add(item);
+    }
+
+    @Override
+    public void partOfGroup() {
+        if (db.all().has(Fix.RESTORED_GROUPS)) {
+            countPart();
+        }
     }
 
     @Override

@@ -57,7 +57,7 @@ final class StreamReader {
         }
         List<Group> groups = new ArrayList<>();
         for (int left = in.count(); left > 0; left--) {
-            groups.add(group());
+            groups.add(group(visitor));
         }
         if (encoding.includes(RdbType.STREAM_WITH_PRODUCERS)) {
             skipProducers();
@@ -132,17 +132,20 @@ final class StreamReader {
      * Reads a consumer group. The payload lists all its pending items first, and then each consumer
      * with the ids of the items that it owns.
      */
-    private Group group() {
+    private Group group(ValueVisitor visitor) {
+        visitor.partOfGroup();
         Bytes name = in.string();
         StreamId lastDelivered = id();
         long entriesRead = hasCounters ? in.number() : -1;
         Map<StreamId, Pending> unclaimed = new TreeMap<>();
         for (int left = in.count(); left > 0; left--) {
+            visitor.partOfGroup();
             Pending pending = new Pending(rawId(in), in.littleEndian(Long.BYTES), in.number());
             require(unclaimed.put(pending.id(), pending) == null);
         }
         List<Consumer> consumers = new ArrayList<>();
         for (int left = in.count(); left > 0; left--) {
+            visitor.partOfGroup();
             consumers.add(consumer(unclaimed));
         }
         if (encoding.includes(RdbType.STREAM_WITH_RELEASED_ITEMS)) {

@@ -16,6 +16,9 @@ public interface ValueVisitor {
 
     default void item(StreamContents.Item item) {}
 
+    /** Precedes each group, consumer and pending item that is read for {@link #streamState}. */
+    default void partOfGroup() {}
+
     /** Receives a stream's state other than its items, which were passed before. */
     default void streamState(StreamContents state) {}
 }
