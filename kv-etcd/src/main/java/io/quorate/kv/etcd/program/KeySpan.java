@@ -9,7 +9,7 @@ import io.quorate.kv.program.Scan;
  * @param rangeEnd the exclusive end of the range; empty for the single key, or {@link #NO_END} for
  *     an open range
  */
-public record KeySpan(Bytes key, Bytes rangeEnd) {
+public record KeySpan(Bytes key, Bytes rangeEnd) implements Comparable<KeySpan> {
 
     /** The end of a range without an upper bound: one zero byte, as in etcd. */
     public static final Bytes NO_END = Bytes.wrap(new byte[1]);
@@ -56,6 +56,14 @@ public record KeySpan(Bytes key, Bytes rangeEnd) {
     /** The rest of the span, starting at the given key. */
     public KeySpan from(Bytes first) {
         return new KeySpan(first, rangeEnd);
+    }
+
+    /** An order that keeps a hash map fast when a client chooses spans with equal hashes. */
+    @Override
+    public int compareTo(KeySpan other) {
+        return key.equals(other.key)
+                ? rangeEnd.compareTo(other.rangeEnd)
+                : key.compareTo(other.key);
     }
 
     Scan scan() {

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.blocking;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.program.data.DatabaseKey;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,9 +11,7 @@ import java.util.function.IntPredicate;
 /** The wait queues ({@link Line}s) of all keys on which clients are blocked. */
 final class Lines {
 
-    private record Place(int database, Bytes key) {}
-
-    private final Map<Place, Map<Object, Line>> byPlace = new HashMap<>();
+    private final Map<DatabaseKey, Map<Object, Line>> byPlace = new HashMap<>();
 
     /**
      * Appends a waiter to the wait queue of each of its keys. A waiter that consumes nothing
@@ -23,7 +22,7 @@ final class Lines {
         for (Bytes key : waiter.request.keys()) {
             Line line =
                     byPlace.computeIfAbsent(
-                                    new Place(waiter.database, key),
+                                    new DatabaseKey(waiter.database, key),
                                     absent -> new LinkedHashMap<>())
                             .computeIfAbsent(name, absent -> new Line(key, name));
             if (line.waiters().add(waiter)) {
@@ -37,7 +36,7 @@ final class Lines {
             line.waiters().remove(waiter);
             if (line.waiters().isEmpty()) {
                 byPlace.computeIfPresent(
-                        new Place(waiter.database, line.key()),
+                        new DatabaseKey(waiter.database, line.key()),
                         (place, lines) -> {
                             lines.remove(line.name());
                             return lines.isEmpty() ? null : lines;
@@ -47,7 +46,7 @@ final class Lines {
     }
 
     List<Line> ofKey(int database, Bytes key) {
-        return List.copyOf(byPlace.getOrDefault(new Place(database, key), Map.of()).values());
+        return List.copyOf(byPlace.getOrDefault(new DatabaseKey(database, key), Map.of()).values());
     }
 
     List<Line> ofDatabases(IntPredicate chosen) {

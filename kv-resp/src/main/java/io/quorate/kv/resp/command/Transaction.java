@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.Unit;
+import io.quorate.kv.resp.program.data.DatabaseKey;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
@@ -26,10 +27,8 @@ final class Transaction {
 
     record Queued(ClientCommand.Queueable command, Request request) {}
 
-    private record Key(int database, Bytes key) {}
-
     private final int bytesMax;
-    private final Map<Key, Unit.Watch> watches = new LinkedHashMap<>();
+    private final Map<DatabaseKey, Unit.Watch> watches = new LinkedHashMap<>();
     private final List<Queued> queue = new ArrayList<>();
     private volatile int length = -1;
     private long bytes;
@@ -79,7 +78,7 @@ final class Transaction {
             // Copy the stamp: a slice would keep the reply of the whole batch in memory.
             Bytes stamp = Bytes.wrap(stamps.slice(i * size, (i + 1) * size).toByteArray());
             Unit.Watch watch = new Unit.Watch(database, keys.get(i), stamp);
-            Key key = new Key(database, watch.key());
+            DatabaseKey key = new DatabaseKey(database, watch.key());
             if (!watches.containsKey(key) && !reserve(watch.bytes(), 2)) {
                 return watchFailed(tooLarge());
             }

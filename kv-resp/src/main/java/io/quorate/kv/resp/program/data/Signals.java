@@ -9,7 +9,9 @@ import java.util.Set;
 public final class Signals {
 
     private final ProgramContext context;
-    private final Set<Event> pending = new LinkedHashSet<>();
+
+    /** Encoded, since {@link Bytes} have the order that a hash set needs for equal hashes. */
+    private final Set<Bytes> pending = new LinkedHashSet<>();
 
     Signals(ProgramContext context) {
         this.context = context;
@@ -17,13 +19,14 @@ public final class Signals {
 
     /** Tells the front ends of an {@link Event.Ready} or {@link Event.Replaced}, and notes it. */
     public void emit(Event signal) {
-        context.emit(signal.encode());
-        pending.add(signal);
+        Bytes encoded = signal.encode();
+        context.emit(encoded);
+        pending.add(encoded);
     }
 
     /** Notes a key that has not changed, but whose line of blocked clients has. */
     public void recheck(int database, Bytes key) {
-        pending.add(new Event.Ready(database, key));
+        pending.add(new Event.Ready(database, key).encode());
     }
 
     public boolean isEmpty() {
@@ -32,8 +35,8 @@ public final class Signals {
 
     /** Removes the oldest signal. */
     public Event take() {
-        Event oldest = pending.iterator().next();
+        Bytes oldest = pending.iterator().next();
         pending.remove(oldest);
-        return oldest;
+        return Event.decode(oldest);
     }
 }
