@@ -15,7 +15,12 @@ enum Fix {
      * The first part of a read ends before a very large value, which would make the reply too large
      * to be stored or forwarded.
      */
-    LARGE_VALUES_READ_LATER(2);
+    LARGE_VALUES_READ_LATER(2),
+    /**
+     * A transaction that deletes a key and then keeps its value is refused as malformed, instead of
+     * failing with an exception. No front end sends one.
+     */
+    DELETED_VALUE_REFUSED(2);
 
     private final int firstVersion;
 

@@ -223,6 +223,9 @@ final class Operations {
                                         visible()))
                         : Optional.empty();
         Optional<KeyRow> previous = history.latest(key);
+        if (put.keepsValue() && previous.isEmpty() && Fix.DELETED_VALUE_REFUSED.isIn(version)) {
+            throw Decoder.malformed();
+        }
         long previousLease = previous.map(KeyRow::lease).orElse(0L);
         long lease = put.keepsLease() ? previousLease : put.lease();
         Bytes value =
