@@ -78,6 +78,38 @@
 
   <profiles>
     <profile>
+      <!-- Without tests there are no jars of them either. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!command</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>kv-lua</artifactId>
+          <version>${revision}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>kv-resp</artifactId>
+          <version>${revision}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>kv-etcd</artifactId>
+          <version>${revision}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>soak</id>
       <properties>
         <quorate.fuzz.seconds>600</quorate.fuzz.seconds>
