@@ -31,12 +31,20 @@ final class HashPart {
     private @Nullable Index index;
 
     /**
-     * Maps each key to its index in the arrays. Strings have a separate map, since a {@link
-     * HashMap} handles collisions efficiently only among keys of one comparable class.
+     * Maps each key to its index in the arrays. A script can choose strings and numbers with any
+     * hash, so each of them has a separate map: a {@link HashMap} handles collisions efficiently
+     * only among keys of one comparable class.
      */
-    private record Index(Map<Object, Integer> strings, Map<Object, Integer> others) {
+    private record Index(
+            Map<Object, Integer> strings,
+            Map<Object, Integer> numbers,
+            Map<Object, Integer> others) {
+        Index() {
+            this(new HashMap<>(), new HashMap<>(), new HashMap<>());
+        }
+
         Map<Object, Integer> of(Object key) {
-            return key instanceof String ? strings : others;
+            return key instanceof String ? strings : key instanceof Double ? numbers : others;
         }
     }
 
@@ -131,7 +139,7 @@ final class HashPart {
         int oldUsed = used;
         keys = new Object[capacity];
         values = new Object[capacity];
-        index = capacity > UNINDEXED_MAX ? new Index(new HashMap<>(), new HashMap<>()) : null;
+        index = capacity > UNINDEXED_MAX ? new Index() : null;
         used = 0;
         firstLive = 0;
         for (int place = 0; place < oldUsed; place++) {
