@@ -34,6 +34,9 @@ final class EnrolledClients {
         /** The reply that it was handed; null while it waits. */
         Object parcel;
 
+        /** The {@link Model#resets} at the handover. A later one voids the parcel. */
+        int resets;
+
         Ticket(Enrolment owner, long number, List<String> words) {
             this.owner = owner;
             this.number = number;
@@ -152,6 +155,7 @@ final class EnrolledClients {
         List<String> words =
                 ticket.isMove() ? ticket.words : List.of(ticket.words.get(0), key, "0");
         ticket.parcel = model.run(0, new Command(words, null));
+        ticket.resets = model.resets();
         filled.addAll(ticket.isMove() ? List.of(ticket.words.get(2)) : ticket.keys());
         world.note("a handover");
     }
@@ -162,6 +166,8 @@ final class EnrolledClients {
         }
         if (ticket.parcel == null) {
             filled.addAll(ticket.keys());
+        } else if (ticket.resets != model.resets()) {
+            world.note("a parcel that a flush has voided");
         } else if (ticket.isMove()) {
             String element = ticket.parcel.toString();
             if (Replies.match(

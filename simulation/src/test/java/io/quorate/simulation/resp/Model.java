@@ -45,6 +45,7 @@ final class Model {
     private final Map<String, Boolean> opened = new LinkedHashMap<>();
 
     private int selected;
+    private int resets;
     private long nowMillis;
 
     Model(ToLongFunction<String> subscribers) {
@@ -166,13 +167,22 @@ final class Model {
         return count;
     }
 
+    /** How often the first database was flushed or swapped. */
+    int resets() {
+        return resets;
+    }
+
     void flush() {
+        if (selected == 0) {
+            resets++;
+        }
         keys().keySet().forEach(key -> touch(selected, key));
         keys().clear();
         events.flushed();
     }
 
     void swap() {
+        resets++;
         for (Map<String, Held> keys : databases) {
             for (String key : keys.keySet()) {
                 touch(0, key);
