@@ -15,6 +15,7 @@
   <description>Simulated worlds, invariants and searches of Multi-Paxos. For the class path only: it shares the packages of the engine.</description>
 
   <properties>
+    <test.forks>1</test.forks>
     <test.compiler>4</test.compiler>
   </properties>
 
@@ -38,6 +39,11 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

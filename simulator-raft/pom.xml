@@ -15,7 +15,7 @@
   <description>Simulated worlds, invariants and searches of Raft. For the class path only: it shares the packages of the engine.</description>
 
   <properties>
-    <test.compiler>4</test.compiler>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>
@@ -38,6 +38,11 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -15,7 +15,7 @@
   <description>The deterministic simulator, the exhaustive search, and the checkers of client histories.</description>
 
   <properties>
-    <test.compiler>4</test.compiler>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>
@@ -30,6 +30,11 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -1,33 +1,28 @@
 package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.quorate.testkit.sim.EngineChanges;
 import io.quorate.testkit.sim.SimStats;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Engines take each other's place in simulated worlds, under all faults. */
 class ChangingEnginesTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 100);
 
-    /** The search for a mistake ends with the first world that shows it. */
-    private static final int WORLDS_FOR_A_MISTAKE =
-            Integer.getInteger("quorate.planted.worlds", 2_000);
-
-    private static final Path SOURCES =
-            Path.of("../consensus-runtime/src/main/java/io/quorate/runtime/generation");
-
-    @TempDir Path directory;
+    private static final MistakeSearch SEARCH =
+            new MistakeSearch(
+                    ChangingEnginesTest.class,
+                    Path.of("../consensus-runtime/src/main/java/io/quorate/runtime/generation"),
+                    Integer.getInteger("quorate.planted.worlds", 2_000));
 
     @Test
     void everyRuleIsKeptWhileEnginesChange() {
@@ -42,43 +37,19 @@ class ChangingEnginesTest {
         assertThat(counts).containsKeys("changed", "served", "joins", "keeps");
     }
 
-    @Test
-    void everyPlantedMistakeFitsTheSources() throws IOException {
-        for (PlantedMistake mistake : PlantedMistake.all()) {
-            Path classes = Files.createTempDirectory(directory, "mistake");
-            MistakenClasses.with(mistake, SOURCES, classes);
-
-            assertThat(classes).as(mistake.name()).isNotEmptyDirectory();
-        }
+    @ParameterizedTest
+    @MethodSource("io.quorate.simulation.PlantedMistake#all")
+    void aPlantedMistakeFitsTheSources(PlantedMistake mistake) {
+        assertThatNoException().isThrownBy(() -> SEARCH.plant(mistake));
     }
 
-    @Test
+    @ParameterizedTest
+    @MethodSource("io.quorate.simulation.PlantedMistake#all")
     @EnabledIfSystemProperty(
             named = "quorate.planted.worlds",
             matches = ".+",
             disabledReason = "takes minutes; -Psoak runs it")
-    void plantedMistakesAreFound() {
-        List<PlantedMistake> mistakes = List.of(PlantedMistake.all());
-        List<String> missed =
-                mistakes.parallelStream()
-                        .filter(mistake -> !isFound(mistake))
-                        .map(PlantedMistake::name)
-                        .toList();
-        int found = mistakes.size() - missed.size();
-        System.out.println("planted mistakes found: " + found + "/" + mistakes.size());
-        assertThat(missed).isEmpty();
-    }
-
-    private boolean isFound(PlantedMistake mistake) {
-        try {
-            Path classes = Files.createTempDirectory(directory, "mistake");
-            Optional<String> found =
-                    MistakenClasses.with(mistake, SOURCES, classes)
-                            .firstFailure(EngineChangeWorlds.class, WORLDS_FOR_A_MISTAKE);
-            System.out.println(mistake.name() + ": " + found.orElse("NOT FOUND"));
-            return found.isPresent();
-        } catch (IOException | ReflectiveOperationException e) {
-            throw new IllegalStateException(mistake.name(), e);
-        }
+    void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
+        SEARCH.find(mistake, EngineChangeWorlds.class);
     }
 }

@@ -18,17 +18,9 @@ public final class EngineChangeWorlds {
 
     private EngineChangeWorlds() {}
 
-    /** Runs worlds until one breaks a rule, and says which. */
-    public static Optional<String> firstFailure(int worlds) {
-        for (long seed = 1; seed <= worlds; seed++) {
-            Optional<String> failure = of(seed, changes(seed)).run(seed).failure();
-            if (failure.isPresent()) {
-                String rule = failure.get();
-                return Optional.of(
-                        "seed " + seed + ", " + rule.substring(0, Math.min(rule.length(), 110)));
-            }
-        }
-        return Optional.empty();
+    /** Runs a world, and returns the rule that it breaks. */
+    public static Optional<String> brokenRule(long seed) {
+        return of(seed, changes(seed)).run(seed).failure();
     }
 
     /**

@@ -6,34 +6,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.simulation.etcd.EtcdWorlds;
 import io.quorate.testkit.sim.EngineChanges;
 import io.quorate.testkit.sim.Fault;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * Transactions, watches, leases and compactions of etcd's API against a model, under all faults.
  */
 class EtcdWorldsTest {
 
-    private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 16);
-    private static final int WORLDS_FOR_A_MISTAKE = 300;
+    private static final int WORLDS =
+            Integer.getInteger("quorate.sim.worlds", Boolean.getBoolean("quorate.soak") ? 16 : 8);
+    private static final MistakeSearch SEARCH =
+            new MistakeSearch(
+                    EtcdWorldsTest.class,
+                    Path.of("../kv-etcd/src/main/java/io/quorate/kv/etcd"),
+                    300,
+                    List.of(
+                            "io.quorate.kv.etcd.program.",
+                            "io.quorate.kv.etcd.store.",
+                            "io.quorate.simulation.etcd."));
 
-    private static final List<String> RELOADED =
-            List.of(
-                    "io.quorate.kv.etcd.program.",
-                    "io.quorate.kv.etcd.store.",
-                    "io.quorate.simulation.etcd.");
-
-    private static final List<PlantedMistake> MISTAKES =
+    static final List<PlantedMistake> MISTAKES =
             List.of(
                     in("program/Head", "a request without a change takes a revision")
                             .was("if (openEvents > 0) {")
@@ -100,8 +101,6 @@ class EtcdWorldsTest {
                             .was("chunks(watcher.form, watcher.next, revisions)")
                             .is("chunks(watcher.form, 0, revisions)"));
 
-    @TempDir Path directory;
-
     @Test
     void responsesAndWatchesEqualTheModelUnderAllFaults() {
         Set<String> seen = new TreeSet<>();
@@ -123,7 +122,7 @@ class EtcdWorldsTest {
     @Test
     void responsesAndWatchesEqualTheModelWhileEnginesChange() {
         Map<String, Integer> counts = new TreeMap<>();
-        for (long seed = 1; seed <= WORLDS / 4; seed++) {
+        for (long seed = 1; seed <= Math.max(4, WORLDS / 4); seed++) {
             EngineChanges changes = EngineChangeWorlds.changes(seed);
             EtcdWorlds.on(
                             EngineChangeWorlds.of(seed, changes),
@@ -156,31 +155,9 @@ class EtcdWorldsTest {
         assertThat(seen).contains("an expiry").doesNotContain("an unavailable store");
     }
 
-    @Test
-    void plantedMistakesAreFound() {
-        assertThat(
-                        MISTAKES.parallelStream()
-                                .filter(mistake -> !isFound(mistake))
-                                .map(PlantedMistake::name))
-                .isEmpty();
-    }
-
-    private boolean isFound(PlantedMistake mistake) {
-        try {
-            Optional<String> found =
-                    MistakenClasses.with(
-                                    mistake,
-                                    Path.of("../kv-etcd/src/main/java/io/quorate/kv/etcd"),
-                                    Files.createTempDirectory(directory, "mistake"),
-                                    RELOADED)
-                            .firstFailure(EtcdWorlds.class, WORLDS_FOR_A_MISTAKE);
-            System.out.println(
-                    mistake.name()
-                            + ": "
-                            + found.flatMap(rule -> rule.lines().findFirst()).orElse("NOT FOUND"));
-            return found.isPresent();
-        } catch (IOException | ReflectiveOperationException e) {
-            throw new IllegalStateException(mistake.name(), e);
-        }
+    @ParameterizedTest
+    @FieldSource("MISTAKES")
+    void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
+        SEARCH.find(mistake, EtcdWorlds.class);
     }
 }

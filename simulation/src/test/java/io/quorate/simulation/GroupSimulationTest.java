@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.simulation.groups.GroupWorlds;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,15 +15,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Nodes with several groups keep every rule under all faults, and the worlds find mistakes in them.
  */
 class GroupSimulationTest {
-    private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 40);
+    private static final int WORLDS =
+            Integer.getInteger("quorate.sim.worlds", Boolean.getBoolean("quorate.soak") ? 40 : 28);
 
-    /** The search for a mistake ends with the first world that shows it. */
-    private static final int WORLDS_FOR_A_MISTAKE = 300;
-
-    private static final Path SOURCES =
-            Path.of("../consensus-runtime/src/main/java/io/quorate/runtime");
-
-    @TempDir Path directory;
+    private static final MistakeSearch SEARCH =
+            new MistakeSearch(
+                    GroupSimulationTest.class,
+                    Path.of("../consensus-runtime/src/main/java/io/quorate/runtime"),
+                    300);
 
     @Test
     void everyRuleIsKept() {
@@ -103,11 +100,6 @@ class GroupSimulationTest {
     @ParameterizedTest
     @MethodSource("mistakes")
     void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
-        Optional<String> found =
-                MistakenClasses.with(mistake, SOURCES, directory)
-                        .firstFailure(GroupWorlds.class, WORLDS_FOR_A_MISTAKE);
-
-        System.out.println(mistake.name() + ": " + found.orElse("NOT FOUND"));
-        assertThat(found).isPresent();
+        SEARCH.find(mistake, GroupWorlds.class);
     }
 }

@@ -3,17 +3,17 @@ package io.quorate.simulation;
 import static io.quorate.simulation.PlantedMistake.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.testing.mutant.KnownSeeds;
 import io.quorate.testkit.people.Act;
 import io.quorate.testkit.people.PeopleSimulation;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,16 +25,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PeopleSimulationTest {
     private static final int WORLDS = Integer.getInteger("quorate.people.worlds", 40);
 
-    /** The search for a mistake ends with the first world that shows it. */
-    private static final int WORLDS_FOR_A_MISTAKE =
-            Integer.getInteger("quorate.planted.worlds", 300);
-
-    private static final Path SOURCES =
-            Path.of("../consensus-runtime/src/main/java/io/quorate/runtime");
+    private static final MistakeSearch SEARCH =
+            new MistakeSearch(
+                    PeopleSimulationTest.class,
+                    Path.of("../consensus-runtime/src/main/java/io/quorate/runtime"),
+                    Integer.getInteger("quorate.planted.worlds", 300));
 
     private static final List<Act> ALL = List.of(Act.values());
-
-    @TempDir Path directory;
 
     @Test
     void everyRuleIsKept() {
@@ -140,18 +137,16 @@ class PeopleSimulationTest {
     @ParameterizedTest
     @MethodSource("mistakes")
     void aPlantedMistakeIsFound(PlantedMistake mistake, List<Act> acts) throws Exception {
-        Object result =
-                MistakenClasses.with(mistake, SOURCES, directory)
+        Method world =
+                SEARCH.plant(mistake)
                         .loadClass(PeopleWorlds.class.getName())
-                        .getMethod("firstFailure", int.class, List.class)
-                        .invoke(null, WORLDS_FOR_A_MISTAKE, acts.stream().map(Act::name).toList());
-        Optional<?> found = (Optional<?>) result;
+                        .getMethod("brokenRule", long.class, List.class);
+        List<String> names = acts.stream().map(Act::name).toList();
 
-        System.out.println(
-                mistake.name() + ": seed " + found.map(Object::toString).orElse("NOT FOUND"));
-        assertThat(found).isPresent();
-        long seed = (Long) ((Map.Entry<?, ?>) found.orElseThrow()).getKey();
-        assertThat(PeopleWorlds.run(seed, acts).report().failure())
+        KnownSeeds.Finding found =
+                SEARCH.find(mistake, seed -> (Optional<?>) world.invoke(null, seed, names));
+
+        assertThat(PeopleWorlds.run(found.seed(), acts).report().failure())
                 .as("without the mistake")
                 .isEmpty();
     }

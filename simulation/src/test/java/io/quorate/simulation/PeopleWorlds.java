@@ -6,10 +6,8 @@ import io.quorate.testkit.people.Act;
 import io.quorate.testkit.people.PeopleSimulation;
 import io.quorate.testkit.sim.SimulatedEngine;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.stream.LongStream;
 
 /** Worlds with a careless operator: even seeds run Raft, and odd ones Multi-Paxos. */
 public final class PeopleWorlds {
@@ -17,21 +15,12 @@ public final class PeopleWorlds {
     private PeopleWorlds() {}
 
     /**
-     * Runs worlds until one breaks a rule, and returns its seed and the rule.
+     * Runs a world, and returns the rule that it breaks.
      *
      * @param acts names of acts, since the caller's class loader has other constants
      */
-    public static Optional<Map.Entry<Long, String>> firstFailure(int worlds, List<String> acts) {
-        List<Act> own = acts.stream().map(Act::valueOf).toList();
-        return LongStream.rangeClosed(1, worlds)
-                .mapToObj(
-                        seed ->
-                                run(seed, own)
-                                        .report()
-                                        .failure()
-                                        .map(rule -> Map.entry(seed, rule)))
-                .flatMap(Optional::stream)
-                .findFirst();
+    public static Optional<String> brokenRule(long seed, List<String> acts) {
+        return run(seed, acts.stream().map(Act::valueOf).toList()).report().failure();
     }
 
     static PeopleSimulation.Run run(long seed, List<Act> acts) {

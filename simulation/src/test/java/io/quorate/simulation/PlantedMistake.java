@@ -71,4 +71,9 @@ record PlantedMistake(String name, String file, String right, String wrong) {
     PlantedMistake is(String code) {
         return new PlantedMistake(name, file, right, code);
     }
+
+    @Override
+    public String toString() {
+        return name;
+    }
 }

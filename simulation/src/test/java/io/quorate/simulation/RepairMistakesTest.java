@@ -3,24 +3,20 @@ package io.quorate.simulation;
 import static io.quorate.simulation.PlantedMistake.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** The simulator finds mistakes in the repair of damaged storage. */
 class RepairMistakesTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.planted.worlds", 40);
 
-    /**
-     * The search for a mistake ends with the first world that shows it. The rarest mistake can take
-     * more than a thousand worlds, and any change to the schedule moves its seeds.
-     */
-    private static final int WORLDS_FOR_A_MISTAKE = 10_000;
+    /** The rarest mistake can take more than a thousand worlds. */
+    private static final MistakeSearch SEARCH =
+            new MistakeSearch(RepairMistakesTest.class, Path.of(".."), 10_000);
 
     private static final String STORAGE =
             "consensus-runtime/src/main/java/io/quorate/runtime/storage/";
@@ -31,7 +27,7 @@ class RepairMistakesTest {
     private static final String PAXOS =
             "consensus-paxos/src/main/java/io/quorate/paxos/core/PaxosLogFormat";
 
-    private static final List<PlantedMistake> MISTAKES =
+    static final List<PlantedMistake> MISTAKES =
             List.of(
                     in(STORAGE + "LogSurvey", "the outlines count as complete after a crash")
                             .was("!stored.upperBound().isClosed() || !stored.mark().equals(end)")
@@ -71,35 +67,16 @@ class RepairMistakesTest {
                             .is("Records.checkpoint(0,"),
                     in(PAXOS, "accepted values are dropped").was("!kept.isEmpty()").is("false"));
 
-    @TempDir Path directory;
-
     @Test
     void theRepairAsItIsKeepsEveryRuleInTheSameWorlds() {
-        assertThat(RepairWorlds.firstFailure(WORLDS)).isEmpty();
-    }
-
-    @Test
-    void plantedMistakesAreFound() {
-        assertThat(
-                        MISTAKES.parallelStream()
-                                .filter(mistake -> !isFound(mistake))
-                                .map(PlantedMistake::name)
-                                .toList())
-                .isEmpty();
-    }
-
-    private boolean isFound(PlantedMistake mistake) {
-        try {
-            Optional<String> found =
-                    MistakenClasses.with(
-                                    mistake,
-                                    Path.of(".."),
-                                    Files.createTempDirectory(directory, "mistake"))
-                            .firstFailure(RepairWorlds.class, WORLDS_FOR_A_MISTAKE);
-            System.out.println(mistake.name() + ": " + found.orElse("NOT FOUND"));
-            return found.isPresent();
-        } catch (IOException | ReflectiveOperationException e) {
-            throw new IllegalStateException(mistake.name(), e);
+        for (long seed = 1; seed <= WORLDS; seed++) {
+            assertThat(RepairWorlds.brokenRule(seed)).as("seed " + seed).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @FieldSource("MISTAKES")
+    void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
+        SEARCH.find(mistake, RepairWorlds.class);
     }
 }

@@ -15,19 +15,12 @@ public final class RepairWorlds {
 
     private RepairWorlds() {}
 
-    /** Runs worlds until one breaks a rule, and says which. */
-    public static Optional<String> firstFailure(int worlds) {
-        for (long seed = 1; seed <= worlds; seed++) {
-            Optional<String> failure =
-                    EngineChangeWorlds.first(seed)
-                            .simulation(seed / 2, REQUEST)
-                            .harshly(FAULTS)
-                            .run(seed)
-                            .failure();
-            if (failure.isPresent()) {
-                return Optional.of("seed " + seed + ", " + failure.get());
-            }
-        }
-        return Optional.empty();
+    /** Runs a world, and returns the rule that it breaks. */
+    public static Optional<String> brokenRule(long seed) {
+        return EngineChangeWorlds.first(seed)
+                .simulation(seed / 2, REQUEST)
+                .harshly(FAULTS)
+                .run(seed)
+                .failure();
     }
 }

@@ -6,23 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.simulation.resp.RespWorlds;
 import io.quorate.testkit.sim.Metric;
 import io.quorate.testkit.sim.SimStats;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** The Redis commands behave like their model under all faults, and the model finds mistakes. */
 class RespWorldsTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 16);
 
-    /** The search for a mistake ends with the first world that shows it. */
-    private static final int WORLDS_FOR_A_MISTAKE = 300;
+    /** A search ends with the first world that shows what it is for. */
+    private static final int SEARCHED_WORLDS = 300;
 
     private static final List<String> ABOVE_THE_SERVER =
             List.of(
@@ -40,7 +38,7 @@ class RespWorldsTest {
     private static final String CALLS = "kv-protocol/src/main/java/io/quorate/kv/protocol/batch/";
     private static final String STATE = "kv-storage-api/src/main/java/io/quorate/kv/state/";
 
-    private static final List<PlantedMistake> IN_THE_PROGRAM =
+    static final List<PlantedMistake> IN_THE_PROGRAM =
             List.of(
                     in(RESP + "program/data/Tree", "a merged page keeps its old count")
                             .was("parent.setCount(cell, left.total());")
@@ -94,7 +92,7 @@ class RespWorldsTest {
                     in(
                                     RESP + "program/zset/SortedSet",
                                     "a member keeps its old score beside the new one")
-                            .was("tree.remove(scoreKey(decode(old), member)); } addScoreCell(")
+                            .was("removeScoreCell(member, old); } addScoreCell(")
                             .is("} addScoreCell("),
                     in(
                                     RESP + "program/stream/ConsumerGroup",
@@ -110,7 +108,7 @@ class RespWorldsTest {
                             .was("context.discardChanges();")
                             .is(""));
 
-    private static final List<PlantedMistake> AROUND_THE_PROGRAM =
+    static final List<PlantedMistake> AROUND_THE_PROGRAM =
             List.of(
                     in(RESP + "batch/Pipeline", "a pipeline is in two batches at once")
                             .was("!scheduled && !jobs.isEmpty()")
@@ -148,8 +146,6 @@ class RespWorldsTest {
                             .was("if (outcome != null) {")
                             .is("if (false) {"));
 
-    @TempDir Path directory;
-
     @Test
     void allRepliesEventsAndPagesAreThoseOfTheModel() {
         List<RespWorlds.Report> reports =
@@ -171,6 +167,7 @@ class RespWorldsTest {
         assertThat(reports.stream().flatMap(report -> report.seen().stream()))
                 .contains(
                         "a handover",
+                        "a parcel that a flush has voided",
                         "a parcel that was taken back",
                         "an invalidation",
                         "a merged entry",
@@ -186,7 +183,7 @@ class RespWorldsTest {
 
     /** Few worlds end with a tree of three levels, so this may have to search further ones. */
     private static Optional<RespWorlds.Report> firstWithDeepTree(List<RespWorlds.Report> known) {
-        return LongStream.rangeClosed(1, WORLDS_FOR_A_MISTAKE)
+        return LongStream.rangeClosed(1, SEARCHED_WORLDS)
                 .mapToObj(
                         seed ->
                                 seed <= known.size()
@@ -198,7 +195,9 @@ class RespWorldsTest {
 
     @Test
     void worldsOfOneNodeKeepTheSameRules() {
-        assertThat(RespWorlds.OfOneNode.firstFailure(5)).isEmpty();
+        for (long seed = 1; seed <= 5; seed++) {
+            assertThat(RespWorlds.OfOneNode.brokenRule(seed)).isEmpty();
+        }
     }
 
     @Test
@@ -206,36 +205,22 @@ class RespWorldsTest {
         assertThat(RespWorlds.run(5).hash()).isEqualTo(RespWorlds.run(5).hash());
     }
 
-    @Test
-    void plantedMistakesAreFound() {
-        assertThat(
-                        Stream.concat(IN_THE_PROGRAM.stream(), AROUND_THE_PROGRAM.stream())
-                                .parallel()
-                                .filter(mistake -> !isFound(mistake))
-                                .map(PlantedMistake::name)
-                                .toList())
-                .isEmpty();
+    @ParameterizedTest
+    @FieldSource("IN_THE_PROGRAM")
+    void aMistakeInTheProgramIsFound(PlantedMistake mistake) throws Exception {
+        find(mistake, RespWorlds.OfOneNode.class);
     }
 
-    private boolean isFound(PlantedMistake mistake) {
-        try {
-            Optional<String> found =
-                    MistakenClasses.with(
-                                    mistake,
-                                    Path.of(".."),
-                                    Files.createTempDirectory(directory, "mistake"),
-                                    mistake.file().startsWith(STATE)
-                                            ? ABOVE_THE_STATE
-                                            : ABOVE_THE_SERVER)
-                            .firstFailure(
-                                    IN_THE_PROGRAM.contains(mistake)
-                                            ? RespWorlds.OfOneNode.class
-                                            : RespWorlds.class,
-                                    WORLDS_FOR_A_MISTAKE);
-            System.out.println(mistake.name() + ": " + found.orElse("NOT FOUND"));
-            return found.isPresent();
-        } catch (IOException | ReflectiveOperationException e) {
-            throw new IllegalStateException(mistake.name(), e);
-        }
+    @ParameterizedTest
+    @FieldSource("AROUND_THE_PROGRAM")
+    void aMistakeAroundTheProgramIsFound(PlantedMistake mistake) throws Exception {
+        find(mistake, RespWorlds.class);
+    }
+
+    private static void find(PlantedMistake mistake, Class<?> worlds) throws Exception {
+        List<String> reloaded =
+                mistake.file().startsWith(STATE) ? ABOVE_THE_STATE : ABOVE_THE_SERVER;
+        new MistakeSearch(RespWorldsTest.class, Path.of(".."), SEARCHED_WORLDS, reloaded)
+                .find(mistake, worlds);
     }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The server's own protocols on real engines, under the simulator's crashes and network faults. */
 class ServerWorldsTest {
@@ -47,7 +46,7 @@ class ServerWorldsTest {
     }
 
     @Test
-    void plantedMistakeInForwardingIsFound(@TempDir Path directory) throws Exception {
+    void plantedMistakeInForwardingIsFound() throws Exception {
         PlantedMistake mistake =
                 in(
                                 "server/src/main/java/io/quorate/server/forward/ForwardingService",
@@ -55,11 +54,11 @@ class ServerWorldsTest {
                         .was("if (mayHaveWritten) {")
                         .is("if (false) {");
 
-        assertThat(ruleBrokenBy(mistake, directory)).contains("was refused, but has run");
+        assertThat(ruleBrokenBy(mistake)).contains("was refused, but has run");
     }
 
     @Test
-    void forwardedCallThatRunsForEachCopyIsFound(@TempDir Path directory) throws Exception {
+    void forwardedCallThatRunsForEachCopyIsFound() throws Exception {
         PlantedMistake mistake =
                 in(
                                 "consensus-runtime/src/main/java/io/quorate/runtime/forward/ForwardedCalls",
@@ -67,17 +66,17 @@ class ServerWorldsTest {
                         .was("known.put(number, true);")
                         .is("");
 
-        assertThat(ruleBrokenBy(mistake, directory)).contains("has run");
+        assertThat(ruleBrokenBy(mistake)).contains("has run");
     }
 
-    private static String ruleBrokenBy(PlantedMistake mistake, Path directory) throws Exception {
+    private static String ruleBrokenBy(PlantedMistake mistake) throws Exception {
         List<String> reloaded =
                 List.of(
                         "io.quorate.runtime.forward.",
                         "io.quorate.server.",
                         "io.quorate.simulation.");
-        return MistakenClasses.with(mistake, Path.of(".."), directory, reloaded)
-                .firstFailure(ServerWorlds.class, WORLDS)
-                .orElse("none");
+        return new MistakeSearch(ServerWorldsTest.class, Path.of(".."), WORLDS, reloaded)
+                .find(mistake, ServerWorlds.class)
+                .rule();
     }
 }

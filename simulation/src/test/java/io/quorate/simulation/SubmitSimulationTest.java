@@ -3,11 +3,9 @@ package io.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,15 +14,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class SubmitSimulationTest {
 
-    private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 60);
+    private static final int WORLDS =
+            Integer.getInteger("quorate.sim.worlds", Boolean.getBoolean("quorate.soak") ? 60 : 30);
 
-    /** The search for a mistake ends with the first world that shows it. */
-    private static final int WORLDS_FOR_A_MISTAKE = 1_000;
-
-    private static final Path SOURCES =
-            Path.of("../consensus-runtime/src/main/java/io/quorate/runtime/session");
-
-    @TempDir Path directory;
+    private static final MistakeSearch SEARCH =
+            new MistakeSearch(
+                    SubmitSimulationTest.class,
+                    Path.of("../consensus-runtime/src/main/java/io/quorate/runtime/session"),
+                    1_000);
 
     @Test
     void everyRuleIsKept() {
@@ -40,7 +37,7 @@ class SubmitSimulationTest {
     @Test
     void timersFireOnceAndNotEarly() {
         int fired = 0;
-        for (long seed = 1; seed <= WORLDS / 5; seed++) {
+        for (long seed = 1; seed <= Math.max(12, WORLDS / 5); seed++) {
             TimerWorlds.Run run = TimerWorlds.run(seed);
             assertThat(run.failure()).as("seed " + seed).isEmpty();
             fired += run.fired();
@@ -65,10 +62,7 @@ class SubmitSimulationTest {
     @ParameterizedTest
     @MethodSource("mistakesWithTimers")
     void aPlantedMistakeWithTimersIsFound(PlantedMistake mistake) throws Exception {
-        assertThat(
-                        MistakenClasses.with(mistake, SOURCES, directory)
-                                .firstFailure(TimerWorlds.class, WORLDS_FOR_A_MISTAKE))
-                .isPresent();
+        SEARCH.find(mistake, TimerWorlds.class);
     }
 
     @Test
@@ -168,10 +162,6 @@ class SubmitSimulationTest {
     @ParameterizedTest
     @MethodSource("mistakes")
     void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
-        Optional<String> found =
-                MistakenClasses.with(mistake, SOURCES, directory)
-                        .firstFailure(SubmitWorlds.class, WORLDS_FOR_A_MISTAKE);
-        System.out.println(mistake.name() + ": " + found.orElse("NOT FOUND"));
-        assertThat(found).isPresent();
+        SEARCH.find(mistake, SubmitWorlds.class);
     }
 }

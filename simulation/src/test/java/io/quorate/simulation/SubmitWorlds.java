@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 
 /**
  * Worlds with {@code submit}: states in memory and on disk, all engines, and changes between them.
@@ -128,17 +127,9 @@ public final class SubmitWorlds {
 
     private SubmitWorlds() {}
 
-    /** Runs worlds until one breaks a rule, and says which. */
-    public static Optional<String> firstFailure(int worlds) {
-        return LongStream.rangeClosed(1, worlds)
-                .mapToObj(
-                        seed ->
-                                run(seed)
-                                        .report
-                                        .failure()
-                                        .map(rule -> "seed " + seed + ", " + rule))
-                .flatMap(Optional::stream)
-                .findFirst();
+    /** Runs a world, and returns the rule that it breaks. */
+    public static Optional<String> brokenRule(long seed) {
+        return run(seed).report.failure();
     }
 
     static Simulation<?> simulation(long seed, SimRandom random) {

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.LongStream;
 
 /**
  * Worlds of {@link SubmitWorlds} whose commands set and cancel timers. The state is one number,
@@ -195,12 +194,9 @@ public final class TimerWorlds {
 
     private TimerWorlds() {}
 
-    /** Runs worlds until one breaks a rule, and says which. */
-    public static Optional<String> firstFailure(int worlds) {
-        return LongStream.rangeClosed(1, worlds)
-                .mapToObj(seed -> run(seed).failure.map(rule -> "seed " + seed + ", " + rule))
-                .flatMap(Optional::stream)
-                .findFirst();
+    /** Runs a world, and returns the rule that it breaks. */
+    public static Optional<String> brokenRule(long seed) {
+        return run(seed).failure;
     }
 
     static Run run(long seed) {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.paxos.core.PaxosBug;
 import io.quorate.paxos.core.PaxosMessage;
+import io.quorate.testing.mutant.KnownSeeds;
 import io.quorate.testkit.sim.Metric;
 import io.quorate.testkit.sim.SimOptions;
-import io.quorate.testkit.sim.SimReport;
 import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.SimStats;
 import io.quorate.testkit.sim.Simulation;
@@ -89,20 +89,11 @@ class PaxosSimulationTest {
         assertThat(stats.get(Metric.AMNESIA_FOUND)).isPositive();
     }
 
-    @Test
-    void everyPlantedBugIsFound() {
-        List<PaxosBug> missed = new ArrayList<>();
-        int planted = 0;
-        for (PaxosBug bug : PaxosBug.values()) {
-            if (bug != PaxosBug.NONE) {
-                planted++;
-                if (!isFound(bug)) {
-                    missed.add(bug);
-                }
-            }
-        }
-        System.out.println("planted bugs found: " + (planted - missed.size()) + "/" + planted);
-        assertThat(missed).isEmpty();
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void aPlantedBugIsFound(PaxosBug bug) throws Exception {
+        KnownSeeds.of(PaxosSimulationTest.class)
+                .find(bug.name(), WORLDS_FOR_A_BUG, seed -> world(seed, bug).run(seed).failure());
     }
 
     private static Simulation<PaxosMessage> world(long seed, PaxosBug bug) {
@@ -112,18 +103,5 @@ class PaxosSimulationTest {
         return bug.isAboutLeases()
                 ? PaxosScenarios.deposed(bug)
                 : PaxosScenarios.of(PaxosSimulation.operated(SimOptions.DEFAULT, seed), bug);
-    }
-
-    private static boolean isFound(PaxosBug bug) {
-        for (long seed = 1; seed <= WORLDS_FOR_A_BUG; seed++) {
-            SimReport report = world(seed, bug).run(seed);
-            if (report.failure().isPresent()) {
-                String rule = report.failure().get();
-                String first = rule.substring(0, Math.min(rule.length(), 110));
-                System.out.println(bug + " is found by seed " + seed + ": " + first);
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -1,6 +1,9 @@
 package io.quorate.raft;
 
 import io.quorate.raft.RaftScenarios.Mix;
+import io.quorate.testing.mutant.MutantClassLoader;
+import java.io.IOException;
+import java.nio.file.Path;
 
 /**
  * A mistake that others have made, as a change of the sources of the core.
@@ -167,6 +170,24 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
                     .was(": replication.promisedSequence(id));")
                     .is(": replication.nextSequence());"),
         };
+    }
+
+    /** Loads a class that uses the engine with this bug. */
+    Class<?> plantedFor(Class<?> user) throws IOException, ClassNotFoundException {
+        Path source =
+                Path.of("../consensus-raft/src/main/java/io/quorate/raft/core", file + ".java");
+        return MutantClassLoader.of(source, right, wrong, PlantedBug::usesTheCore)
+                .loadClass(user.getName());
+    }
+
+    private static boolean usesTheCore(String className) {
+        return className.startsWith("io.quorate.raft.")
+                && !className.startsWith("io.quorate.raft.v1.");
+    }
+
+    @Override
+    public String toString() {
+        return name;
     }
 
     private static PlantedBug bug(String name, String file) {

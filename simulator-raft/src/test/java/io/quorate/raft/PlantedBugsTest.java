@@ -2,12 +2,12 @@ package io.quorate.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+import io.quorate.testing.mutant.KnownSeeds;
+import java.lang.reflect.Method;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulator finds mistakes that others have made. */
 class PlantedBugsTest {
@@ -15,11 +15,7 @@ class PlantedBugsTest {
     /** Some of the bugs need thousands of worlds: ask for more to find them. */
     private static final int WORLDS = Integer.getInteger("quorate.planted.worlds", 200);
 
-    private static final int FOUND_MIN = 39;
-
-    private static final int HONEST_WORLDS = 40;
-
-    @TempDir Path directory;
+    private static final int HONEST_WORLDS = Boolean.getBoolean("quorate.soak") ? 40 : 20;
 
     @Test
     void theCoreAsItIsKeepsEveryRuleInTheSameWorlds() {
@@ -30,26 +26,23 @@ class PlantedBugsTest {
         }
     }
 
-    @Test
-    void plantedBugsAreFound() {
-        List<PlantedBug> bugs = List.of(PlantedBug.all());
-        List<String> missed =
-                bugs.parallelStream().filter(bug -> !isFound(bug)).map(PlantedBug::name).toList();
-        int found = bugs.size() - missed.size();
-        System.out.println("planted bugs found: " + found + "/" + bugs.size());
-        assertThat(found).as("missed: %s", missed).isGreaterThanOrEqualTo(FOUND_MIN);
-    }
+    @ParameterizedTest
+    @MethodSource("io.quorate.raft.PlantedBug#all")
+    void aPlantedBugIsFound(PlantedBug bug) throws Exception {
+        Method world =
+                bug.plantedFor(RaftScenarios.class)
+                        .getMethod("brokenRule", long.class, String.class);
 
-    private boolean isFound(PlantedBug bug) {
-        try {
-            Path classes = Files.createTempDirectory(directory, "bug");
-            Optional<String> found =
-                    MutantLoader.with(bug, classes).firstFailure(bug.mix(), worlds(bug));
-            System.out.println(bug.name() + ": " + found.orElse("NOT FOUND"));
-            return found.isPresent();
-        } catch (Exception e) {
-            throw new IllegalStateException(bug.name(), e);
-        }
+        KnownSeeds.Finding found =
+                KnownSeeds.of(PlantedBugsTest.class)
+                        .find(
+                                bug.name(),
+                                worlds(bug),
+                                seed -> (Optional<?>) world.invoke(null, seed, bug.mix().name()));
+
+        assertThat(RaftScenarios.brokenRule(found.seed(), bug.mix().name()))
+                .as("without the bug")
+                .isEmpty();
     }
 
     /** A mix is for mistakes that need many worlds. */

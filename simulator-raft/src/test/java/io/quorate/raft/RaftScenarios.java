@@ -55,17 +55,9 @@ public final class RaftScenarios {
 
     private RaftScenarios() {}
 
-    /** Runs worlds until one breaks a rule, and says which. */
-    public static Optional<String> firstFailure(String mix, int worlds) {
-        for (long seed = 1; seed <= worlds; seed++) {
-            Optional<String> failure = of(seed, Mix.valueOf(mix)).run(seed).failure();
-            if (failure.isPresent()) {
-                String rule = failure.get();
-                return Optional.of(
-                        "seed " + seed + ", " + rule.substring(0, Math.min(rule.length(), 110)));
-            }
-        }
-        return Optional.empty();
+    /** Runs a world, and returns the rule that it breaks. By names, for another class loader. */
+    public static Optional<String> brokenRule(long seed, String mix) {
+        return of(seed, Mix.valueOf(mix)).run(seed).failure();
     }
 
     /**

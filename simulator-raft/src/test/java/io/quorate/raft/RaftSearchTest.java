@@ -8,14 +8,11 @@ import io.quorate.raft.core.RaftMessage;
 import io.quorate.raft.core.SearchedRaft;
 import io.quorate.testkit.search.Search;
 import io.quorate.testkit.search.SearchReport;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,8 +21,6 @@ class RaftSearchTest {
 
     /** What each scope finds. */
     private static final Map<Scope, List<String>> FINDS = finds();
-
-    @TempDir Path directory;
 
     private static Map<Scope, List<String>> finds() {
         Map<Scope, List<String>> finds = new EnumMap<>(Scope.class);
@@ -110,13 +105,11 @@ class RaftSearchTest {
         assertThat(missed).isEmpty();
     }
 
-    private List<String> searched(String name, Scope scope) throws Exception {
+    private static List<String> searched(String name, Scope scope) throws Exception {
         for (PlantedBug bug : PlantedBug.all()) {
             if (bug.name().equals(name)) {
-                Path classes = Files.createTempDirectory(directory, "bug");
                 Object story =
-                        MutantLoader.with(bug, classes)
-                                .loadClass(RaftScopes.class.getName())
+                        bug.plantedFor(RaftScopes.class)
                                 .getMethod("firstFailure", String.class)
                                 .invoke(null, scope.name());
                 return ((List<?>) story).stream().map(String::valueOf).toList();

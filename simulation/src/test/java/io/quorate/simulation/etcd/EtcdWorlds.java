@@ -10,8 +10,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.LongStream;
 
 /** Worlds with clients of etcd's API, of each engine in turn. */
 public final class EtcdWorlds {
@@ -43,17 +41,8 @@ public final class EtcdWorlds {
                 .running(() -> new EtcdWorld(seed, seen));
     }
 
-    /** Runs worlds with all faults until one breaks a rule, and says which. */
-    public static Optional<String> firstFailure(int worlds) {
-        return LongStream.rangeClosed(1, worlds)
-                .mapToObj(
-                        seed ->
-                                simulation(seed, FAULTS, new HashSet<>())
-                                        .run(seed)
-                                        .failure()
-                                        .map(rule -> "seed " + seed + ", " + rule))
-                .filter(Optional::isPresent)
-                .findFirst()
-                .flatMap(Function.identity());
+    /** Runs a world, and returns the rule that it breaks. */
+    public static Optional<String> brokenRule(long seed) {
+        return simulation(seed, FAULTS, new HashSet<>()).run(seed).failure();
     }
 }

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.stream.LongStream;
 
 /**
  * Worlds of three to five nodes with several groups each, on shared logs and networks, under all
@@ -26,17 +25,9 @@ public final class GroupWorlds {
 
     private GroupWorlds() {}
 
-    /** Runs worlds until one breaks a rule, and says which. */
-    public static Optional<String> firstFailure(int worlds) {
-        return LongStream.rangeClosed(1, worlds)
-                .mapToObj(
-                        seed ->
-                                run(seed, 0)
-                                        .report
-                                        .failure()
-                                        .map(rule -> "seed " + seed + ", " + rule))
-                .flatMap(Optional::stream)
-                .findFirst();
+    /** Runs a world, and returns the rule that it breaks. */
+    public static Optional<String> brokenRule(long seed) {
+        return run(seed, 0).report.failure();
     }
 
     /** Runs a world, and keeps the last lines of its trace. */

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 
 /** Worlds in which Redis clients use all nodes, under all faults, of each engine in turn. */
 public final class RespWorlds {
@@ -66,24 +65,17 @@ public final class RespWorlds {
                 report.hash());
     }
 
-    /** Runs worlds until one breaks a rule, and says which. */
-    public static Optional<String> firstFailure(int worlds) {
-        return firstFailure(worlds, 3);
+    /** Runs a world, and returns the rule that it breaks. */
+    public static Optional<String> brokenRule(long seed) {
+        return run(seed).failure();
     }
 
     /** The worlds of a single node. They are quicker, and suffice for mistakes in the program. */
     public static final class OfOneNode {
         private OfOneNode() {}
 
-        public static Optional<String> firstFailure(int worlds) {
-            return RespWorlds.firstFailure(worlds, 1);
+        public static Optional<String> brokenRule(long seed) {
+            return run(seed, 1).failure();
         }
-    }
-
-    private static Optional<String> firstFailure(int worlds, int nodes) {
-        return LongStream.rangeClosed(1, worlds)
-                .mapToObj(seed -> run(seed, nodes).failure())
-                .flatMap(Optional::stream)
-                .findFirst();
     }
 }

@@ -9,7 +9,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
 
 /** Worlds in which the server's own protocols meet wrong clocks, full disks and upgrades. */
 public final class ServerWorlds {
@@ -37,16 +36,8 @@ public final class ServerWorlds {
                 .running(() -> new ServerWorld(seed, size, seen));
     }
 
-    /** Runs worlds until one breaks a rule, and says which. */
-    public static Optional<String> firstFailure(int worlds) {
-        return LongStream.rangeClosed(1, worlds)
-                .mapToObj(
-                        seed ->
-                                simulation(seed, new HashSet<>())
-                                        .run(seed)
-                                        .failure()
-                                        .map(rule -> "seed " + seed + ", " + rule))
-                .flatMap(Optional::stream)
-                .findFirst();
+    /** Runs a world, and returns the rule that it breaks. */
+    public static Optional<String> brokenRule(long seed) {
+        return simulation(seed, new HashSet<>()).run(seed).failure();
     }
 }

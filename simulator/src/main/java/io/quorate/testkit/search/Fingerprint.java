@@ -31,7 +31,10 @@ final class Fingerprint {
     private static final String PROJECT = "io.quorate.";
 
     private final Predicate<String> isIgnored;
-    private final Map<Class<?>, List<Field>> fields = new HashMap<>();
+    private final Map<Class<?>, Layout> layouts = new HashMap<>();
+
+    /** What is hashed of a Quorate class. */
+    private record Layout(int nameHash, boolean hasIdentity, List<Field> fields) {}
 
     Fingerprint(Predicate<String> isIgnored) {
         this.isIgnored = isIgnored;
@@ -41,24 +44,17 @@ final class Fingerprint {
         new Walk(hash).add(root);
     }
 
-    private List<Field> fieldsOf(Class<?> type) {
-        List<Field> known = fields.get(type);
-        if (known == null) {
-            known = new ArrayList<>();
-            for (Class<?> c = type; c != null && c != Object.class; c = c.getSuperclass()) {
-                for (Field field : c.getDeclaredFields()) {
-                    boolean counts =
-                            !Modifier.isStatic(field.getModifiers())
-                                    && !isIgnored.test(field.getName());
-                    if (counts) {
-                        field.setAccessible(true);
-                        known.add(field);
-                    }
+    private Layout layoutOf(Class<?> type) {
+        List<Field> fields = new ArrayList<>();
+        for (Class<?> c = type; c != null && c != Object.class; c = c.getSuperclass()) {
+            for (Field field : c.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers()) && !isIgnored.test(field.getName())) {
+                    field.setAccessible(true);
+                    fields.add(field);
                 }
             }
-            fields.put(type, known);
         }
-        return known;
+        return new Layout(type.getName().hashCode(), !type.isRecord(), fields);
     }
 
     static void addBytes(Bytes bytes, Hash hash) {
@@ -125,7 +121,10 @@ final class Fingerprint {
 
         private void addOther(Object object) {
             Class<?> type = object.getClass();
-            if (object instanceof Optional<?> optional) {
+            Layout layout = layouts.get(type);
+            if (layout != null) {
+                addOwn(object, layout);
+            } else if (object instanceof Optional<?> optional) {
                 hash.add(7);
                 add(optional.orElse(null));
             } else if (object instanceof List || object instanceof ArrayDeque) {
@@ -147,7 +146,10 @@ final class Fingerprint {
                 add(entry.getKey());
                 add(entry.getValue());
             } else if (type.getName().startsWith(PROJECT)) {
-                addOwn(object, type);
+                // A lambda is skipped: the values that it captured never change.
+                if (!type.isHidden() && !type.isSynthetic()) {
+                    addOwn(object, layouts.computeIfAbsent(type, Fingerprint.this::layoutOf));
+                }
             } else if (object instanceof Duration duration) {
                 hash.add(13).add(duration.toNanos());
             } else if (!(object instanceof SplittableRandom)) {
@@ -172,21 +174,17 @@ final class Fingerprint {
             hash.add(10).add(collection.size()).add(high).add(low);
         }
 
-        private void addOwn(Object object, Class<?> type) {
-            // A lambda is skipped: the values that it captured never change.
-            if (type.isHidden() || type.isSynthetic()) {
-                return;
-            }
-            if (!type.isRecord()) {
+        private void addOwn(Object object, Layout layout) {
+            if (layout.hasIdentity()) {
                 Integer number = met.putIfAbsent(object, met.size());
                 if (number != null) {
                     hash.add(11).add(number);
                     return;
                 }
             }
-            hash.add(12).add(type.getName().hashCode());
+            hash.add(12).add(layout.nameHash());
             try {
-                for (Field field : fieldsOf(type)) {
+                for (Field field : layout.fields()) {
                     addField(field, object);
                 }
             } catch (IllegalAccessException e) {

@@ -6,7 +6,6 @@ import io.quorate.testkit.search.ClusterState.Count;
 import io.quorate.testkit.search.Paths.Step;
 import io.quorate.testkit.sim.ClusterInvariant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -378,6 +377,10 @@ public final class Search<M, V> {
     }
 
     private List<NodeState<V>> nodesOf(int[] state) {
-        return Arrays.stream(state, 0, count).mapToObj(nodes::get).toList();
+        List<NodeState<V>> all = new ArrayList<>(count);
+        for (int node = 0; node < count; node++) {
+            all.add(nodes.get(state[node]));
+        }
+        return all;
     }
 }

@@ -28,6 +28,7 @@ public final class OtherJvm {
         command.add("-XX:+UnlockExperimentalVMOptions");
         command.add("-XX:hashCode=2");
         command.add("-XX:TieredStopAtLevel=1");
+        command.add("-XX:+UseSerialGC");
         command.add("-Duser.language=tr");
         command.add("-Duser.country=TR");
         command.add("-Duser.timezone=Asia/Kathmandu");

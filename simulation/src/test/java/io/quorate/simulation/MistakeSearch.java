@@ -1,0 +1,57 @@
+package io.quorate.simulation;
+
+import io.quorate.testing.mutant.KnownSeeds;
+import io.quorate.testing.mutant.MutantClassLoader;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Plants the mistakes of a test, and searches for worlds that show them.
+ *
+ * @param sources the folder in which the mistakes name their files
+ * @param worlds how many worlds a search may try
+ * @param reloaded the prefixes of the changed packages and of those that use them
+ */
+record MistakeSearch(Class<?> test, Path sources, int worlds, List<String> reloaded) {
+
+    private static final List<String> HOST_AND_USERS =
+            List.of(
+                    "io.quorate.runtime.",
+                    "io.quorate.testkit.",
+                    "io.quorate.raft.",
+                    "io.quorate.paxos.",
+                    "io.quorate.simulation.");
+
+    /** Protobuf's messages use no class with a mistake. */
+    private static final String GENERATED = ".v1.";
+
+    /** A search for mistakes in the host and the engines. */
+    MistakeSearch(Class<?> test, Path sources, int worlds) {
+        this(test, sources, worlds, HOST_AND_USERS);
+    }
+
+    MutantClassLoader plant(PlantedMistake mistake) throws IOException {
+        return MutantClassLoader.of(
+                sources.resolve(mistake.file() + ".java"),
+                mistake.right(),
+                mistake.wrong(),
+                name -> !name.contains(GENERATED) && reloaded.stream().anyMatch(name::startsWith));
+    }
+
+    /** Finds a mistake in the worlds that {@code kind} runs with its {@code brokenRule(seed)}. */
+    KnownSeeds.Finding find(PlantedMistake mistake, Class<?> kind)
+            throws IOException, ReflectiveOperationException {
+        Method world = plant(mistake).loadClass(kind.getName()).getMethod("brokenRule", long.class);
+        return find(mistake, seed -> (Optional<?>) world.invoke(null, seed));
+    }
+
+    KnownSeeds.Finding find(PlantedMistake mistake, KnownSeeds.Worlds mistaken)
+            throws IOException, ReflectiveOperationException {
+        KnownSeeds.Finding found = KnownSeeds.of(test).find(mistake.name(), worlds, mistaken);
+        System.out.printf("%s: seed %d, %.200s%n", mistake, found.seed(), found.rule());
+        return found;
+    }
+}
