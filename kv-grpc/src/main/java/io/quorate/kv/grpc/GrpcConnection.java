@@ -43,6 +43,9 @@ final class GrpcConnection implements KvConnection {
      */
     private static final int CONNECT_MILLIS_MAX = 3_000;
 
+    /** The timeout passes in steps, so that a pause of this process uses up only one of them. */
+    private static final int CONNECT_STEP_MILLIS = 500;
+
     /**
      * The largest request that is sent over the shared stream. A larger request becomes a unary
      * call, since it would delay the calls behind it.
@@ -229,14 +232,20 @@ final class GrpcConnection implements KvConnection {
                             call.cancel("the caller has given up", null);
                         }
                     });
-            CompletableFuture.delayedExecutor(CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .execute(() -> cancelUnlessSent(call, tracer));
+            cancelUnlessSent(call, tracer, CONNECT_MILLIS_MAX);
         }
         return result;
     }
 
-    private static void cancelUnlessSent(ClientCall<?, ?> call, SentTracer tracer) {
-        if (!tracer.isSent()) {
+    private static void cancelUnlessSent(ClientCall<?, ?> call, SentTracer tracer, int millisLeft) {
+        if (tracer.isSent()) {
+            return;
+        }
+        if (millisLeft > 0) {
+            CompletableFuture.delayedExecutor(CONNECT_STEP_MILLIS, TimeUnit.MILLISECONDS)
+                    .execute(
+                            () -> cancelUnlessSent(call, tracer, millisLeft - CONNECT_STEP_MILLIS));
+        } else {
             call.cancel("no connection within " + CONNECT_MILLIS_MAX + " ms", null);
         }
     }
