@@ -14,6 +14,10 @@
   <name>Quorate metrics for Micrometer</name>
   <description>The metrics of a replica, for any registry of Micrometer.</description>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

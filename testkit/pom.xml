@@ -15,7 +15,7 @@
   <description>Conformance kits for engines, transports, storage, stores and client protocols. Brings the simulator.</description>
 
   <properties>
-    <test.compiler>4</test.compiler>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

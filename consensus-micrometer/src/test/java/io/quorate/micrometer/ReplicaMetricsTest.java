@@ -11,9 +11,11 @@ import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.api.SubmitLimits;
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +38,7 @@ class ReplicaMetricsTest {
         self = Member.voter(NodeId.of(1), address());
         replica =
                 Replica.builder(self.id(), List.of(self), folder, Election.emptyStateMachine())
+                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                         .start();
         replica.submit(Bytes.utf8("first")).toCompletableFuture().join();
     }

@@ -13,12 +13,14 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.process.UnusedPorts;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +42,10 @@ class ReplicaNodeMetricsTest {
     @BeforeEach
     void startAlone() throws IOException {
         self = member(1);
-        node = ReplicaNode.builder(self.id(), List.of(self), folder).start();
+        node =
+                ReplicaNode.builder(self.id(), List.of(self), folder)
+                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
+                        .start();
         metrics = new ReplicaNodeMetrics(node);
         metrics.bindTo(registry);
     }

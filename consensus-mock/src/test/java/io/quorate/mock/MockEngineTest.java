@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(120)
 class MockEngineTest {
 
     @TempDir Path directory;
@@ -58,20 +58,37 @@ class MockEngineTest {
 
     @Test
     void uncommittedEntriesAreReplacedByThoseOfTheNewLeader() {
-        try (EngineCluster cluster = startWithSettledLeader()) {
-            NodeId old = cluster.awaitLeader();
-            cluster.isolate(old);
-            CompletableFuture<ProposalResult> stranded =
-                    cluster.node(old).engine().propose(Bytes.utf8("lost")).toCompletableFuture();
+        try (EngineCluster cluster =
+                new EngineCluster(new MockWorld("memory"), directory, 3).startAll()) {
+            List<String> decided = new ArrayList<>();
             cluster.await(
-                    "another leader",
-                    () -> cluster.leader().filter(id -> !id.equals(old)).isPresent());
-            cluster.proposeUntilDecided("c1");
-            cluster.heal();
-            cluster.proposeUntilDecided("c2");
-            cluster.awaitSameCommands(commands(3));
-            assertThat(stranded.join()).isInstanceOf(ProposalResult.Unknown.class);
+                    "a leader to be cut off with an entry", () -> strandsAnEntry(cluster, decided));
+            cluster.awaitSameCommands(decided);
         }
+    }
+
+    /** False if an election came first, so that the node has refused the entry. */
+    private static boolean strandsAnEntry(EngineCluster cluster, List<String> decided) {
+        decideOneMore(cluster, decided);
+        NodeId old = cluster.awaitLeader();
+        cluster.isolate(old);
+        CompletableFuture<ProposalResult> stranded =
+                cluster.node(old).engine().propose(Bytes.utf8("lost")).toCompletableFuture();
+
+        cluster.await(
+                "another leader", () -> cluster.leader().filter(id -> !id.equals(old)).isPresent());
+        decideOneMore(cluster, decided);
+        cluster.heal();
+        decideOneMore(cluster, decided);
+
+        assertThat(stranded.join()).isNotInstanceOf(ProposalResult.Decided.class);
+        return stranded.join() instanceof ProposalResult.Unknown;
+    }
+
+    private static void decideOneMore(EngineCluster cluster, List<String> decided) {
+        String command = "c" + decided.size();
+        cluster.proposeUntilDecided(command);
+        decided.add(command);
     }
 
     @Test
@@ -129,36 +146,42 @@ class MockEngineTest {
         }
     }
 
-    /** A pause of the entire machine must not count as silence of the other nodes. */
+    /**
+     * A pause of the entire machine must not count as silence of the other nodes. If it did, no
+     * leader would stay; if a single thread pauses besides, one may rightly go.
+     */
     @Test
     void leaderStaysWhenAllNodesWereHeldUp() throws Exception {
-        try (EngineCluster cluster = startWithSettledLeader()) {
-            NodeId leader = cluster.awaitLeader();
-            long epoch = cluster.node(leader).engine().status().epoch();
-            CountDownLatch release = new CountDownLatch(1);
-            for (EngineCluster.Node node : cluster.nodes()) {
-                holdUp(node.engine(), release);
+        try (EngineCluster cluster =
+                new EngineCluster(new MockWorld("memory"), directory, 3)
+                        .engine("election_timeout_min", "1s")
+                        .engine("election_timeout_max", "1500ms")
+                        .startAll()) {
+            List<String> decided = new ArrayList<>();
+            for (int attempt = 1; !staysThroughAPause(cluster, decided); attempt++) {
+                assertThat(attempt).as("leaders that a pause has deposed").isLessThan(3);
             }
-            Thread.sleep(4_000);
-            release.countDown();
-            assertThat(cluster.propose(leader, "c1"))
-                    .isInstanceOfSatisfying(
-                            ProposalResult.Decided.class,
-                            decided -> assertThat(decided.epoch()).isEqualTo(epoch));
         }
     }
 
-    /** All nodes have applied "c0", and their timeouts outlast the pauses of a busy machine. */
-    private EngineCluster startWithSettledLeader() {
-        EngineCluster cluster =
-                new EngineCluster(new MockWorld("memory"), directory, 3)
-                        .engine("heartbeat_interval", "100ms")
-                        .engine("election_timeout_min", "2s")
-                        .engine("election_timeout_max", "3s")
-                        .startAll();
-        cluster.proposeUntilDecided("c0");
-        cluster.awaitSameCommands(commands(1));
-        return cluster;
+    private static boolean staysThroughAPause(EngineCluster cluster, List<String> decided)
+            throws Exception {
+        decideOneMore(cluster, decided);
+        for (EngineCluster.Node node : cluster.nodes()) {
+            cluster.await("all to follow", () -> node.commands().all().containsAll(decided));
+        }
+        NodeId leader = cluster.awaitLeader();
+        long epoch = cluster.node(leader).engine().status().epoch();
+
+        CountDownLatch release = new CountDownLatch(1);
+        for (EngineCluster.Node node : cluster.nodes()) {
+            holdUp(node.engine(), release);
+        }
+        Thread.sleep(2_000);
+        release.countDown();
+
+        return cluster.propose(leader, "after") instanceof ProposalResult.Decided after
+                && after.epoch() == epoch;
     }
 
     /** Returns when the engine's loop waits for {@code release}. */

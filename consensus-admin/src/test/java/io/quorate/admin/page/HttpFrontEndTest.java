@@ -23,7 +23,7 @@ class HttpFrontEndTest {
                         new Socket(
                                 "localhost",
                                 HostPort.findLenient(http.address()).orElseThrow().port())) {
-            client.setSoTimeout(20_000);
+            client.setSoTimeout(60_000);
             client.getOutputStream().write("GET / HT".getBytes(StandardCharsets.US_ASCII));
 
             assertThat(client.getInputStream().read()).isEqualTo(-1);

@@ -15,6 +15,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.support.OpenParts;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
@@ -27,6 +28,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -66,6 +68,7 @@ final class ShownApplication implements AutoCloseable {
                         .cluster("seats")
                         .engine(engine)
                         .transport("thrift")
+                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                         .start();
         show(node, replica, GroupStatuses.start(replica, facts(node)));
         return replica;
@@ -76,6 +79,7 @@ final class ShownApplication implements AutoCloseable {
                 ReplicaNode.builder(NodeId.of(node), members, folder(node))
                         .engine("raft")
                         .transport("thrift")
+                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                         .start();
         show(node, started, GroupStatuses.start(started, facts(node)));
         return started;

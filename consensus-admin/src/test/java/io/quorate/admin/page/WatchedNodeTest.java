@@ -87,7 +87,8 @@ class WatchedNodeTest {
                                                 .addSeconds(second(now + ahead - 10))
                                                 .addEvents(event(now + ahead - 20)))
                                 .build());
-        assertThat(node.secondsAfter(0).get(0).getAtMillis()).isBetween(now - 10, now + 10_000);
+        assertThat(node.secondsAfter(0).get(0).getAtMillis())
+                .isBetween(now - 10, System.currentTimeMillis());
         assertThat(node.eventsAfter(0)).hasSize(1);
         assertThat(node.eventsAfter(numbers.get())).isEmpty();
         pass(1);

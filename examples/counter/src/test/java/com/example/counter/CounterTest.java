@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedReplica;
 import io.quorate.testkit.submit.StateMachineCheck;
 import java.io.IOException;
@@ -54,6 +55,7 @@ class CounterTest {
                                     folder.resolve("node-" + member.id()),
                                     counter)
                             .engine("paxos")
+                            .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                             .start());
         }
         for (int i = 0; i < 100; i++) {
@@ -75,6 +77,7 @@ class CounterTest {
             Replica replica =
                     Replica.builder(self, members, folder.resolve("node-" + self), counter)
                             .engine("paxos")
+                            .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                             .start();
             counters.put(self, counter);
             replicas.put(self, replica);

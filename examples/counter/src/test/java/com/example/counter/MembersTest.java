@@ -7,11 +7,13 @@ import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedReplica;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -69,6 +71,7 @@ class MembersTest {
                 Replica.builder(self, members, folder.resolve("folder-" + ++folders), counter)
                         .founding(FoundingRule.ALL)
                         .engine("paxos")
+                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                         .start();
         replicas.put(self, replica);
         counters.put(self, replica.typed(counter));

@@ -8,9 +8,11 @@ import io.quorate.api.EngineEvent;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.api.SubmitLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -49,6 +51,7 @@ class InventoryTest {
                     Replica.builder(NodeId.of(id), members, folder.resolve("log-" + id), inventory)
                             .engine("raft", Map.of("kept_entries", "1"))
                             .listener(event -> events.add(event.kind()))
+                            .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                             .start();
             nodes.put(id, new Node(inventory, replica));
         }

@@ -7,12 +7,14 @@ import com.example.seats.Request.Kind;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedReplica;
 import io.quorate.testkit.submit.StateMachineCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
@@ -39,7 +41,10 @@ class SeatsTest {
     void aHoldExpiresUnlessItsSeatIsBought() throws Exception {
         Seats seats = new Seats();
         List<Member> members = Member.voters(freeAddress());
-        try (Replica replica = Replica.builder(NodeId.of(1), members, folder, seats).start()) {
+        try (Replica replica =
+                Replica.builder(NodeId.of(1), members, folder, seats)
+                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
+                        .start()) {
             TypedReplica<Request, Boolean> typed = replica.typed(seats);
             assertTrue(join(typed.submit(new Request(Kind.HOLD, "A1", 600))));
             assertTrue(join(typed.submit(new Request(Kind.HOLD, "A2", 600))));

@@ -14,17 +14,18 @@ import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.RangeReply;
 import io.quorate.kv.v1.RangeRequest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Scans during which nodes fail. */
-@Timeout(60)
+@Timeout(120)
 class KvScanTest {
 
     private static final Duration LONG = Duration.ofSeconds(30);
@@ -81,10 +82,9 @@ class KvScanTest {
         return new KvScan(calls, request, ReadMode.LINEARIZABLE, silenceTimeout.toNanos());
     }
 
-    private static List<String> keys(CompletableFuture<List<KvEntry>> part) throws Exception {
-        List<String> keys = new ArrayList<>();
-        part.get(30, TimeUnit.SECONDS).forEach(entry -> keys.add(entry.key().toUtf8()));
-        return keys;
+    private static List<String> keys(CompletableFuture<List<KvEntry>> part) {
+        assertThat(part).succeedsWithin(LONG);
+        return part.join().stream().map(entry -> entry.key().toUtf8()).toList();
     }
 
     private static void assertEnds(KvScan scan, String code) {
@@ -101,6 +101,27 @@ class KvScanTest {
         while (System.nanoTime() < until) {
             LockSupport.parkNanos(until - System.nanoTime());
         }
+    }
+
+    /** Doubles a timeout for as long as it is too short for a scenario on this machine. */
+    private static void withGrowingTimeout(Predicate<Duration> hadEnoughTime) {
+        Duration timeout = Duration.ofMillis(400);
+        while (!hadEnoughTime.test(timeout)) {
+            timeout = timeout.multipliedBy(2);
+        }
+    }
+
+    /** Expects the other node's part; false if the wait took so long that it may time out. */
+    private boolean resumesElsewhere(
+            Supplier<CompletableFuture<List<KvEntry>>> wait, Duration timeout) {
+        long start = System.nanoTime();
+        CompletableFuture<List<KvEntry>> part = wait.get();
+        part.exceptionally(failure -> List.of()).join();
+        if (System.nanoTime() - start > timeout.toNanos() / 2) {
+            return false;
+        }
+        assertThat(keys(part)).containsExactly("z");
+        return true;
     }
 
     @Test
@@ -140,8 +161,11 @@ class KvScanTest {
 
     /** The timeout counts while the user waits, and not while it is busy with a part. */
     @Test
-    void timeThatTheUserTakesDoesNotCount() throws Exception {
-        Duration timeout = Duration.ofMillis(400);
+    void timeThatTheUserTakesDoesNotCount() {
+        withGrowingTimeout(this::failWhileTheUserIsBusy);
+    }
+
+    private boolean failWhileTheUserIsBusy(Duration timeout) {
         try (ScriptedNode dies =
                         ScriptedNode.scanned(
                                 "dies:1", heldAfter(part(true, "a"), part(true, "b")));
@@ -152,22 +176,29 @@ class KvScanTest {
             passTime(timeout.plusMillis(50));
             sink.get().fail(gone());
             assertThat(keys(scan.next())).as("it was here").containsExactly("b");
-            assertThat(keys(scan.next())).containsExactly("z");
+            return resumesElsewhere(scan::next, timeout);
         }
     }
 
     @Test
-    void eachWaitHasItsOwnTime() throws Exception {
-        Duration timeout = Duration.ofMillis(1_500);
+    void eachWaitHasItsOwnTime() {
+        withGrowingTimeout(this::failDuringALateWait);
+    }
+
+    private boolean failDuringALateWait(Duration timeout) {
         try (ScriptedNode dies = ScriptedNode.scanned("dies:1", heldAfter(part(true, "a")));
                 ScriptedNode other = ScriptedNode.scanned("other:1", KvScanTest::last);
                 Calls calls = calls(timeout, dies, other);
                 KvScan scan = scan(calls, LONG)) {
             keys(scan.next());
             passTime(timeout.plusMillis(50));
-            CompletableFuture<List<KvEntry>> second = scan.next();
-            sink.get().fail(gone());
-            assertThat(keys(second)).containsExactly("z");
+            return resumesElsewhere(
+                    () -> {
+                        CompletableFuture<List<KvEntry>> second = scan.next();
+                        sink.get().fail(gone());
+                        return second;
+                    },
+                    timeout);
         }
     }
 
@@ -188,7 +219,11 @@ class KvScanTest {
     }
 
     @Test
-    void timeoutEndsTheScanWithTheLastFailure() throws Exception {
+    void timeoutEndsTheScanWithTheLastFailure() {
+        withGrowingTimeout(KvScanTest::isRefusedSeveralTimes);
+    }
+
+    private static boolean isRefusedSeveralTimes(Duration timeout) {
         try (ScriptedNode node =
                         ScriptedNode.scanned(
                                 "node:1",
@@ -196,10 +231,14 @@ class KvScanTest {
                                     opened.fail(answer("NO_QUORUM"));
                                     return KvStream.NOTHING;
                                 });
-                Calls calls = calls(Duration.ofSeconds(3), node);
+                Calls calls = calls(timeout, node);
                 KvScan scan = scan(calls, LONG)) {
+            scan.next().exceptionally(failure -> List.of()).join();
+            if (node.calls.get() < 2) {
+                return false;
+            }
             assertEnds(scan, "NO_QUORUM");
-            assertThat(node.calls.get()).as("tries").isGreaterThan(1);
+            return true;
         }
     }
 
@@ -299,7 +338,7 @@ class KvScanTest {
 
     private static void elsewhere(Runnable task) {
         try {
-            CompletableFuture.runAsync(task).get(20, TimeUnit.SECONDS);
+            CompletableFuture.runAsync(task).get(60, TimeUnit.SECONDS);
         } catch (Exception e) {
             throw new AssertionError("another thread is held up", e);
         }

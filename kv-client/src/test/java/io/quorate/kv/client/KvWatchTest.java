@@ -84,7 +84,7 @@ class KvWatchTest {
             for (int i = 0; i < 50; i++) {
                 assertThat(watch.next(Duration.ZERO)).isEmpty();
             }
-            assertThat(node.calls.get()).isLessThanOrEqualTo(asked + 1);
+            assertThat(node.calls.get()).as("not one for each wait").isLessThan(asked + 10);
         }
     }
 

@@ -40,7 +40,7 @@ class RetryPolicyTest {
 
     private static KvClientConfig config(ScriptedNode node, Operation operation) {
         Backoff backoff = Backoff.fixed(DELAY).withAttemptsMax(ATTEMPTS);
-        return new KvClientConfig(List.of(node.address()), Duration.ofSeconds(10), true, "scripted")
+        return new KvClientConfig(List.of(node.address()), Duration.ofSeconds(50), true, "scripted")
                 .withRetryPolicy(RetryPolicy.DEFAULT.with(operation, backoff));
     }
 

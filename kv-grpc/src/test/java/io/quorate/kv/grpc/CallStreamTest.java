@@ -252,7 +252,7 @@ class CallStreamTest {
         }
         connection.close();
         for (CompletableFuture<KvFailure> pair : pairs) {
-            assertThat(pair.get(20, TimeUnit.SECONDS).isAnswer()).isFalse();
+            assertThat(pair.get(60, TimeUnit.SECONDS).isAnswer()).isFalse();
         }
     }
 
@@ -433,9 +433,15 @@ class CallStreamTest {
 
     @Test
     void onlyCallsThatWereSentAreUnknownWhenTheirTimeIsOver() {
+        long nanos = TimeUnit.MILLISECONDS.toNanos(500);
+        while (!sendsSomeWritesWithin(nanos)) {
+            nanos *= 2;
+        }
+    }
+
+    private boolean sendsSomeWritesWithin(long nanos) {
         GrpcConnection connection = streaming(frontEnd(4));
         List<CompletableFuture<WriteReply>> writes = new ArrayList<>();
-        long nanos = TimeUnit.MILLISECONDS.toNanos(500);
         // More than the network holds.
         Put put = Put.newBuilder().setValue(ByteString.copyFrom(new byte[10_000])).build();
         WriteRequest request = WriteRequest.newBuilder().setPut(put).build();
@@ -447,10 +453,14 @@ class CallStreamTest {
             assertThat(failure(write).detail().getCode()).isEqualTo("DEADLINE_EXCEEDED");
             unknown += failure(write).detail().getOutcomeUnknown() ? 1 : 0;
         }
+        if (unknown == 0 && service.writes.isEmpty()) {
+            return false;
+        }
         await(() -> service.writes.size() >= 4);
         assertThat(unknown).isBetween(service.writes.size(), writes.size() - 1);
         // No further batch is read while as many calls as allowed are under way.
         assertThat(service.writes.size()).isBetween(4, 3 + BatchCodec.ITEMS_MAX);
+        return true;
     }
 
     /** Reads the answers to a stream when it is told to. */

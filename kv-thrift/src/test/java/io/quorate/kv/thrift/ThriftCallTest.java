@@ -213,10 +213,13 @@ class ThriftCallTest {
     @Test
     void answerAfterTheTimeoutIsIgnored() throws Exception {
         KvConnection client = connected();
-        ErrorDetail late =
-                failure(client.call(KvMethod.WRITE, KvMethod.WRITE.request(), 50_000_000));
-        assertThat(late.getCode()).isIn("DEADLINE_EXCEEDED", "TIMEOUT");
-        assertThat(late.getOutcomeUnknown()).isTrue();
+        ErrorDetail late;
+        // A pause can use up the timeout before the write is sent.
+        do {
+            assertThat(service.calls).isEmpty();
+            late = failure(client.call(KvMethod.WRITE, KvMethod.WRITE.request(), 50_000_000));
+            assertThat(late.getCode()).isIn("DEADLINE_EXCEEDED", "TIMEOUT");
+        } while (!late.getOutcomeUnknown());
         CompletableFuture<GetReply> behind = call(client, KvMethod.GET);
         service.calls.take().complete(KvMethod.WRITE.reply());
         service.calls.take().complete(value(2));

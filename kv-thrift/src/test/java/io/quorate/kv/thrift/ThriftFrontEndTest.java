@@ -37,6 +37,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -357,16 +359,28 @@ class ThriftFrontEndTest {
 
     @Test
     void connectionThatIsIdleIsClosedAndOneThatWaitsIsNot() throws Exception {
-        ThriftFrontEnd frontEnd = frontEnd(limits(10, 100, 1 << 20, 1 << 20, 60_000, 3_000));
+        ThriftFrontEnd frontEnd = frontEnd(limits(10, 100, 1 << 20, 1 << 20, 60_000, 300));
         // Encoded first, since the connection is idle until the call arrives.
         byte[] write = call(Frame.Encoding.COMPACT, "write", WriteRequest.getDefaultInstance());
-        Socket waits = socket(frontEnd);
-        waits.getOutputStream().write(write);
-        await(() -> service.writes.size() == 1);
+        Future<Frame> answer = holdCall(frontEnd, write);
         assertThat(isEnded(socket(frontEnd))).isTrue();
         service.writes.remove().complete(WriteReply.newBuilder().setVersion(3).build());
-        assertThat(CallCodec.readResult(answer(waits).body(), KvMethod.WRITE).getVersion())
+        assertThat(CallCodec.readResult(answer.get().body(), KvMethod.WRITE).getVersion())
                 .isEqualTo(3);
+    }
+
+    /** Connects again if a pause lets the connection go idle before its call arrives. */
+    private Future<Frame> holdCall(ThriftFrontEnd frontEnd, byte[] call) throws IOException {
+        while (true) {
+            Socket socket = socket(frontEnd);
+            socket.getOutputStream().write(call);
+            FutureTask<Frame> answer = new FutureTask<>(() -> answer(socket));
+            new Thread(answer).start();
+            await(() -> answer.isDone() || !service.writes.isEmpty());
+            if (!service.writes.isEmpty()) {
+                return answer;
+            }
+        }
     }
 
     @Test
@@ -466,6 +480,22 @@ class ThriftFrontEndTest {
 
     @Test
     void closingLetsCallsEndAndRefusesOthersUntilThen() throws Exception {
+        while (true) {
+            long start = System.nanoTime();
+            try {
+                closeDuringACall();
+                return;
+            } catch (AssertionError | ExecutionException e) {
+                // A run that a pause has stretched beyond the grace period shows nothing.
+                if (System.nanoTime() - start < FrontEndLimits.SHUTDOWN_GRACE.toNanos()) {
+                    throw e;
+                }
+                service.writes.clear();
+            }
+        }
+    }
+
+    private void closeDuringACall() throws Exception {
         ThriftFrontEnd frontEnd = frontEnd(FrontEndLimits.DEFAULT);
         KvConnection client = client(frontEnd);
         CompletableFuture<WriteReply> underWay =

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A client whose node misbehaves. */
-@Timeout(60)
+@Timeout(120)
 class ThriftLinkTest {
 
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -150,7 +150,7 @@ class ThriftLinkTest {
         }
         client.close();
         for (CompletableFuture<String> pair : pairs) {
-            assertThat(pair.get(20, TimeUnit.SECONDS)).isEqualTo("ended");
+            assertThat(pair.get(60, TimeUnit.SECONDS)).isEqualTo("ended");
         }
     }
 

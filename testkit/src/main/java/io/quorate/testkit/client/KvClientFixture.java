@@ -52,8 +52,21 @@ abstract class KvClientFixture {
                 new KvClientConfig(List.of(endpoints), timeout, true).over(protocol().name()));
     }
 
+    /** A test of what happens when a call's timeout expires at a certain point. */
+    interface TimedScenario {
+        /** Returns false, without a verdict, if the timeout expired before that point. */
+        boolean run(Duration timeout) throws Exception;
+    }
+
+    /** Doubles the timeout until a scenario gets to its point, however slow the machine is. */
+    static void withGrowingTimeout(TimedScenario scenario) throws Exception {
+        for (long millis = 400; !scenario.run(Duration.ofMillis(millis)); millis *= 2) {
+            assertThat(millis).as("a timeout that was too short for the test").isLessThan(20_000);
+        }
+    }
+
     static <T> T get(CompletableFuture<T> future) throws Exception {
-        return future.get(30, TimeUnit.SECONDS);
+        return future.get(60, TimeUnit.SECONDS);
     }
 
     static Throwable failureOf(CompletableFuture<?> future) {

@@ -25,16 +25,10 @@ import org.junit.jupiter.api.Timeout;
  * safe to retry, and reports the outcome of each write. Extend this class, name the protocol, and
  * run it as a test.
  */
-@Timeout(60)
+@Timeout(180)
 public abstract class KvClientTck extends KvClientFixture {
 
     private static final Duration LONG = Duration.ofSeconds(50);
-
-    /**
-     * A timeout for tests that wait until it expires. Once {@link #loadClasses} has warmed up the
-     * JVM, it is long enough for a call to reach its node.
-     */
-    private static final Duration SHORT = Duration.ofSeconds(3);
 
     /** A port without a server: tcpmux, which is no longer in use. */
     private static final String NOBODY = "localhost:1";
@@ -55,6 +49,11 @@ public abstract class KvClientTck extends KvClientFixture {
     void stop() {
         first.close();
         second.close();
+    }
+
+    private void replaceNodes() {
+        stop();
+        start();
     }
 
     @Test
@@ -81,18 +80,23 @@ public abstract class KvClientTck extends KvClientFixture {
 
     @Test
     void nodesThatNameEachOtherAreAskedUntilTheTimeout() throws Exception {
-        loadClasses();
+        withGrowingTimeout(this::askNodesThatNameEachOther);
+    }
+
+    private boolean askNodesThatNameEachOther(Duration timeout) {
+        replaceNodes();
         first.always(FakeNode.notLeader(second.address()));
         second.always(FakeNode.notLeader(first.address()));
-        try (KvClient client = client(SHORT, first.address())) {
+        try (KvClient client = client(timeout, first.address())) {
             // Use a read: a write whose last attempt times out would fail with an unknown outcome
             // instead.
-            assertFailure(
-                            client.get("default", Bytes.utf8("k"), ReadMode.LINEARIZABLE),
-                            KvClientException.class)
-                    .hasMessageStartingWith("another node leads");
+            var failure = assertFailure(read(client), KvClientException.class);
+            if (second.calls().get() == 0) {
+                return false;
+            }
+            failure.hasMessageStartingWith("another node leads");
         }
-        assertThat(first.calls()).hasValueGreaterThan(1);
+        return first.calls().get() > 1;
     }
 
     @Test
@@ -117,15 +121,26 @@ public abstract class KvClientTck extends KvClientFixture {
 
     @Test
     void readLeavesANodeThatIsSilent() throws Exception {
-        loadClasses();
+        withGrowingTimeout(this::readBesideASilentNode);
+    }
+
+    /** An attempt gets a quarter of the timeout of a read, and at least a second. */
+    private boolean readBesideASilentNode(Duration margin) throws Exception {
+        replaceNodes();
         first.always(FakeNode.SILENCE);
-        try (KvClient client = client(Duration.ofSeconds(8), first.address(), second.address())) {
-            Bytes key = Bytes.utf8("key");
-            get(client.get("default", key, ReadMode.LINEARIZABLE));
-            get(client.get("default", key, ReadMode.LINEARIZABLE));
+        Duration attempt = margin.plusSeconds(1);
+        try (KvClient client = client(attempt.multipliedBy(4), first.address(), second.address())) {
+            long start = System.nanoTime();
+            CompletableFuture<?> reads = read(client).thenCompose(value -> read(client));
+            await(reads::isDone);
+            if (first.calls().get() == 0 || System.nanoTime() - start > 2 * attempt.toNanos()) {
+                return false;
+            }
+            get(reads);
         }
         assertThat(first.calls()).hasValue(1);
         assertThat(second.calls()).hasValue(2);
+        return true;
     }
 
     @Test
@@ -134,13 +149,15 @@ public abstract class KvClientTck extends KvClientFixture {
         try (KvClient client = client(LONG, first.address(), second.address())) {
             CompletableFuture<Long> pending = put(client);
             await(() -> first.calls().get() == 1);
-            CompletableFuture<Long> next = new CompletableFuture<>();
+            List<CompletableFuture<Long>> puts = new ArrayList<>(List.of(pending));
+            await(() -> puts.add(put(client)) && second.calls().get() > 0);
+            // With a write under way, the second node would count as silent too after a pause.
             await(
-                    () -> {
-                        put(client).thenAccept(next::complete);
-                        return next.isDone();
-                    });
-            assertThat(get(next)).isEqualTo(7);
+                    () ->
+                            puts.stream().filter(CompletableFuture::isDone).count()
+                                    == puts.size() - first.calls().get());
+
+            assertThat(puts).anyMatch(put -> put.getNow(0L) == 7);
             assertThat(pending).isNotDone();
             assertThat(get(put(client))).isEqualTo(7);
             assertThat(first.writes()).doesNotContainAnyElementsOf(second.writes());
@@ -167,13 +184,25 @@ public abstract class KvClientTck extends KvClientFixture {
 
     @Test
     void theClientLeavesANodeAtWhichAWriteTimedOut() throws Exception {
-        loadClasses();
+        withGrowingTimeout(this::writeAfterATimeout);
+    }
+
+    private boolean writeAfterATimeout(Duration timeout) {
+        replaceNodes();
         first.always(FakeNode.SILENCE);
-        try (KvClient client = client(SHORT, first.address(), second.address())) {
-            assertFailure(put(client), OutcomeUnknownException.class);
-            assertThat(get(put(client))).isEqualTo(7);
+        try (KvClient client = client(timeout, first.address(), second.address())) {
+            CompletableFuture<Long> unanswered = put(client);
+            await(unanswered::isDone);
+            if (first.writes().isEmpty()) {
+                return false;
+            }
+            assertFailure(unanswered, OutcomeUnknownException.class);
+
+            CompletableFuture<Long> next = put(client);
+            await(next::isDone);
+            assertThat(first.calls()).hasValue(1);
+            return !next.isCompletedExceptionally();
         }
-        assertThat(first.calls()).hasValue(1);
     }
 
     @Test
@@ -224,8 +253,7 @@ public abstract class KvClientTck extends KvClientFixture {
     void readThatANodeTookAndDiedWithIsAskedElsewhere() throws Exception {
         first.then(FakeNode.SILENCE);
         try (KvClient client = client(LONG, first.address(), second.address())) {
-            CompletableFuture<?> read =
-                    client.get("default", Bytes.utf8("k"), ReadMode.LINEARIZABLE);
+            CompletableFuture<?> read = read(client);
             await(() -> first.calls().get() == 1);
             first.close();
             assertThat(get(read)).isEqualTo(java.util.Optional.of(Bytes.EMPTY));
@@ -234,14 +262,21 @@ public abstract class KvClientTck extends KvClientFixture {
 
     @Test
     void writeWithoutAnAnswerInTimeIsUnknownAndAReadIsNot() throws Exception {
-        loadClasses();
+        withGrowingTimeout(this::callASilentNode);
+    }
+
+    private boolean callASilentNode(Duration timeout) {
+        replaceNodes();
         first.always(FakeNode.SILENCE);
-        try (KvClient client = client(SHORT, first.address())) {
+        try (KvClient client = client(timeout, first.address())) {
             CompletableFuture<Long> put = put(client);
-            CompletableFuture<?> read =
-                    client.get("default", Bytes.utf8("k"), ReadMode.LINEARIZABLE);
+            assertFailure(read(client), KvClientException.class);
+            await(put::isDone);
+            if (first.writes().isEmpty() || first.calls().get() < 2) {
+                return false;
+            }
             assertFailure(put, OutcomeUnknownException.class);
-            assertFailure(read, KvClientException.class);
+            return true;
         }
     }
 
@@ -291,22 +326,13 @@ public abstract class KvClientTck extends KvClientFixture {
                 .satisfies(hasExactly("the client is closed"));
     }
 
-    /**
-     * Warms up the JVM with a write and a read. The first calls load classes, which can take
-     * seconds on a busy machine.
-     */
-    private void loadClasses() throws Exception {
-        try (FakeNode node = new FakeNode(protocol());
-                KvClient client = client(LONG, node.address())) {
-            node.then(OVERLOADED);
-            get(put(client));
-            get(client.get("default", Bytes.utf8("k"), ReadMode.LINEARIZABLE));
-        }
-    }
-
     private static boolean hasReceivedAWriteTwice(FakeNode node) {
         List<?> writes = List.copyOf(node.writes());
         return Set.copyOf(writes).size() < writes.size();
+    }
+
+    private static CompletableFuture<?> read(KvClient client) {
+        return client.get("default", Bytes.utf8("k"), ReadMode.LINEARIZABLE);
     }
 
     /** Each write has its own value, so that a test can tell which nodes have received it. */

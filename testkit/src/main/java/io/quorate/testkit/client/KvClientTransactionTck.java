@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
  * Tests the transactions of a client over any protocol. Extend this class, name the protocol, and
  * run it as a test.
  */
-@Timeout(60)
+@Timeout(180)
 public abstract class KvClientTransactionTck extends KvClientFixture {
 
     private static final Bytes KEY = Bytes.utf8("k");
@@ -160,7 +160,7 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
     }
 
     @Test
-    void whatIsNoConflictEndsTheLoopAtOnce() {
+    void whatIsNoConflictEndsTheLoopAtOnce() throws Exception {
         IllegalArgumentException own = new IllegalArgumentException("no");
         assertThatThrownBy(
                         () ->
@@ -176,12 +176,19 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
                                             throw own;
                                         })))
                 .isSameAs(own);
-        KvClient hasty = client(Duration.ofSeconds(2), node.address());
-        node.onWrites(FakeNode.done(5));
-        node.always(FakeNode.DOUBT);
-        try (hasty) {
-            assertThat(failureOf(hasty.run(KvClientTransactionTck::write)))
-                    .isInstanceOf(OutcomeUnknownException.class);
+        withGrowingTimeout(this::commitWithAnUnknownOutcome);
+    }
+
+    private boolean commitWithAnUnknownOutcome(Duration timeout) {
+        try (FakeNode doubting = new FakeNode(protocol());
+                KvClient hasty = client(timeout, doubting.address())) {
+            doubting.onWrites(FakeNode.done(5)).always(FakeNode.DOUBT);
+            Throwable failure = failureOf(hasty.run(KvClientTransactionTck::write));
+            if (doubting.writes().stream().noneMatch(WriteRequest::hasCommit)) {
+                return false;
+            }
+            assertThat(failure).isInstanceOf(OutcomeUnknownException.class);
+            return true;
         }
     }
 

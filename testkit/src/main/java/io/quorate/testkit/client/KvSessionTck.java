@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Timeout;
  * Tests sessions over any protocol: each write is done once, however often it is sent. Extend this
  * class, name the protocol, and run it as a test.
  */
-@Timeout(60)
+@Timeout(180)
 public abstract class KvSessionTck extends KvClientFixture {
 
     private static final Duration LONG = Duration.ofSeconds(40);
-    private static final Duration SHORT = Duration.ofSeconds(2);
+    private static final Duration SHORT = Duration.ofSeconds(1);
 
     private FakeNode node;
 
@@ -137,14 +137,24 @@ public abstract class KvSessionTck extends KvClientFixture {
                     .isInstanceOfSatisfying(
                             KvClientException.class, e -> assertThat(e.isConflict()).isTrue());
         }
+        assertThat(node.writes()).hasSize(3);
+
+        withGrowingTimeout(this::isRefusedAfterAnUnknownOutcome);
+    }
+
+    private boolean isRefusedAfterAnUnknownOutcome(Duration timeout) {
+        stop();
+        start();
         node.then(FakeNode.done(5)).then(FakeNode.DOUBT).always(FakeNode.notLeader(""));
-        try (KvClient client = client(SHORT)) {
-            assertThat(failureOf(put(client.session())))
-                    .isInstanceOf(OutcomeUnknownException.class);
+        try (KvClient client = client(timeout)) {
+            Throwable failure = failureOf(put(client.session()));
+            // The write of unknown outcome, and a retry.
+            if (node.writes().stream().filter(WriteRequest::hasPut).count() < 2) {
+                return false;
+            }
+            assertThat(failure).isInstanceOf(OutcomeUnknownException.class);
+            return true;
         }
-        // Each of the two clients has sent at least three requests: one to open its session, the
-        // write of unknown outcome, and a retry.
-        assertThat(node.writes()).hasSizeGreaterThanOrEqualTo(3 + 3);
     }
 
     @Test

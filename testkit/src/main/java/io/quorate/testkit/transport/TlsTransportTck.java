@@ -34,10 +34,18 @@ public abstract class TlsTransportTck extends TransportTck {
                         cluster + "-" + handshake.node(),
                         "quorate://" + cluster + "/node/" + handshake.node());
         return Map.of(
-                "tls_certificate", issued.certificate().toString(),
-                "tls_key", issued.key().toString(),
-                "tls_trust", trust.toString(),
-                "compression", "zstd");
+                "tls_certificate",
+                issued.certificate().toString(),
+                "tls_key",
+                issued.key().toString(),
+                "tls_trust",
+                trust.toString(),
+                "compression",
+                "zstd",
+                "keepalive_timeout",
+                "60s",
+                "connect_timeout",
+                "60s");
     }
 
     @Override

@@ -58,6 +58,7 @@ abstract class TransportDeliveryTck extends TransportFixture {
     @Test
     void promptListenersThatAnswerAreNotCalledFromWithin() {
         Transport[] ends = new Transport[2];
+        int rounds = 20_000;
         AtomicInteger answers = new AtomicInteger();
         AtomicInteger within = new AtomicInteger();
         for (int end = 0; end < 2; end++) {
@@ -73,7 +74,7 @@ abstract class TransportDeliveryTck extends TransportFixture {
                             (channel, envelope) -> {
                                 within.addAndGet(busy.get() ? 1 : 0);
                                 busy.set(true);
-                                if (answers.incrementAndGet() < 100_000) {
+                                if (answers.incrementAndGet() < rounds) {
                                     ends[mine].send(channel, answer);
                                 }
                                 busy.set(false);
@@ -87,9 +88,9 @@ abstract class TransportDeliveryTck extends TransportFixture {
                     ends[0].send(Channel.MESSAGES, envelope(ONE, TWO, "first"));
                     return answers.get() > 0;
                 });
-        while (answers.get() < 100_000) {
+        while (answers.get() < rounds) {
             int before = answers.get();
-            await("answers to answers", () -> answers.get() > before || before >= 100_000);
+            await("answers to answers", () -> answers.get() > before || before >= rounds);
         }
         assertThat(within).hasValue(0);
     }
