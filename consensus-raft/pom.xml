@@ -59,7 +59,6 @@
   </dependencies>
 
   <properties>
-    <test.compiler>4</test.compiler>
     <lint.generated>,-exports</lint.generated>
   </properties>
 

@@ -14,6 +14,10 @@
   <name>Quorate key-value protocol</name>
   <description>The protocol between clients and nodes of the key-value server, whatever carries it.</description>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -14,6 +14,10 @@
   <name>Quorate key-value storage API</name>
   <description>The key-value contract, its operations and their encoding, and a store in memory.</description>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

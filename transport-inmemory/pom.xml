@@ -14,6 +14,10 @@
   <name>Quorate in-memory transport</name>
   <description>A transport between nodes of one process, with faults on demand.</description>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -14,6 +14,10 @@
   <name>Quorate network transports' common part</name>
   <description>The parts that all transports between processes share, whatever their wire format.</description>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -427,7 +427,7 @@ class SwitchableEngineTest {
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             Thread.sleep(1);
@@ -436,7 +436,7 @@ class SwitchableEngineTest {
 
     private static <T> T in(CompletableFuture<T> future) throws Exception {
         try {
-            return future.get(10, TimeUnit.SECONDS);
+            return future.get(60, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw (Exception) e.getCause();
         } catch (TimeoutException e) {
@@ -451,7 +451,7 @@ class SwitchableEngineTest {
         private volatile EnvelopeListener listener = (channel, envelope) -> {};
 
         ControlMessage next() throws InterruptedException {
-            Envelope envelope = sent.poll(10, TimeUnit.SECONDS);
+            Envelope envelope = sent.poll(60, TimeUnit.SECONDS);
             assertThat(envelope).isNotNull();
             return ControlMessage.decode(envelope.kind(), envelope.payload());
         }

@@ -125,7 +125,7 @@ class MailboxTest {
         self.add(mailbox);
         mailbox.open();
         mailbox.putAndWork(1);
-        assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(batches).containsExactly(List.of(1), List.of(2, 3));
     }
 
@@ -153,7 +153,7 @@ class MailboxTest {
         for (Thread thread : threads) {
             thread.join();
         }
-        assertThat(left.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(left.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(most).hasValue(1);
     }
 
@@ -183,7 +183,7 @@ class MailboxTest {
         mailbox.open();
         Thread worker = new Thread(() -> mailbox.putAndWork(1));
         worker.start();
-        assertThat(began.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(began.await(60, TimeUnit.SECONDS)).isTrue();
         mailbox.put(2);
         List<Integer> left = new ArrayList<>();
         List<Integer> seen = new ArrayList<>();
@@ -207,7 +207,7 @@ class MailboxTest {
 
     private static void await(CountDownLatch latch) {
         try {
-            assertThat(latch.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(60, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

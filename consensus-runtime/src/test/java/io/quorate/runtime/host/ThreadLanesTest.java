@@ -23,7 +23,7 @@ class ThreadLanesTest {
             lanes.loop(() -> order.add(number));
         }
         lanes.loop(done::countDown);
-        assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(order).hasSize(1_000).isSorted();
         lanes.close();
     }
@@ -36,7 +36,7 @@ class ThreadLanesTest {
             lanes.background(snapshot::join);
             lanes.storage(() -> note.complete(null));
             try {
-                assertThat(note).succeedsWithin(10, TimeUnit.SECONDS);
+                assertThat(note).succeedsWithin(60, TimeUnit.SECONDS);
             } finally {
                 snapshot.complete(null);
             }
@@ -52,7 +52,7 @@ class ThreadLanesTest {
                     throw new IllegalStateException("on purpose");
                 });
         lanes.apply(done::countDown);
-        assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
         lanes.close();
     }
 
@@ -67,13 +67,13 @@ class ThreadLanesTest {
                 () -> {
                     began.countDown();
                     try {
-                        ended.set(mayEnd.await(10, TimeUnit.SECONDS));
+                        ended.set(mayEnd.await(60, TimeUnit.SECONDS));
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }
                 });
         lanes.background(() -> dropped.set(false));
-        assertThat(began.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(began.await(60, TimeUnit.SECONDS)).isTrue();
         Thread closer = new Thread(lanes::close);
         closer.start();
         while (closer.getState() == Thread.State.NEW

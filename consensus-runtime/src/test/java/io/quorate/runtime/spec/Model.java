@@ -86,6 +86,9 @@ record Model(String name, String config) {
                                 "-XX:TieredStopAtLevel=" + (isLarge ? 4 : 1),
                                 "-XX:+UseSerialGC",
                                 "-XX:-UsePerfData",
+                                "-Xmn96m",
+                                "-XX:+UnlockDiagnosticVMOptions",
+                                "-XX:-BytecodeVerificationRemote",
                                 "-Dtlc2.tool.fp.FPSet.impl=tlc2.tool.fp.MemFPSet",
                                 // TLC sends statistics if a file in the home folder allows it.
                                 "-Duser.home=" + temporary,

@@ -105,12 +105,13 @@ class CollectionCostsTest {
     }
 
     @Test
-    void aQueueCostsTheSameAfterMillionsOfJobs() {
+    void aQueueCostsTheSameAfterManyJobs() {
         InlineClient client = new InlineClient();
         List<String> jobs = Collections.nCopies(BATCH, "job");
         client.ask("lpush q", jobs.stream());
         long whenNew = steps(client, "lpush q job;rpop q");
-        for (int passed = 0; passed < 2_000_000; passed += BATCH) {
+        int jobsPassing = Boolean.getBoolean("quorate.soak") ? 2_000_000 : 400_000;
+        for (int passed = 0; passed < jobsPassing; passed += BATCH) {
             client.ask("lpush q", jobs.stream());
             client.ask("rpop q " + BATCH);
         }

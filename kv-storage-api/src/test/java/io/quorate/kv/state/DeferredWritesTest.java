@@ -17,6 +17,7 @@ import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
+import io.quorate.kv.StateDigest;
 import io.quorate.kv.StoreSize;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.program.TimeToLive;
@@ -116,10 +117,11 @@ class DeferredWritesTest {
                                                     .arguments())));
             commands.addAll(random.next(4));
             List<KvOutcome> outcomes = plain.apply(commands);
+            StateDigest digest = plain.digest();
 
             for (VersionedStore other : List.of(packing, deferring)) {
                 assertThat(other.apply(commands)).isEqualTo(outcomes);
-                assertThat(other.digest()).isEqualTo(plain.digest());
+                assertThat(other.digest()).isEqualTo(digest);
             }
             if (random.once(15)) {
                 deferring = new VersionedStore(store, WINDOW);
@@ -127,7 +129,7 @@ class DeferredWritesTest {
                 deferring.restore(plain.appliedPosition(), MemoryStores.snapshotOf(store));
             }
             assertSameReads(random, deferring, plain);
-            chain = 31 * chain + plain.digest().hash().toHex().hashCode();
+            chain = 31 * chain + digest.hash().toHex().hashCode();
         }
         assertThat(Integer.toHexString(chain)).isEqualTo(expected);
     }

@@ -10,6 +10,8 @@ import io.quorate.kv.KvError;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.Transaction;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,19 +20,32 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The work of a transaction grows with its size, not with the square of it. The timeout is far
- * above the first, and below the second.
+ * The work of a transaction grows with its size, not with the square of it. The limit on a test's
+ * processor time is far above the first, and below the second.
  */
-@Timeout(20)
+@Timeout(120)
 class LargeTransactionsTest {
 
     private final List<String> storeCalls = new ArrayList<>();
     private final ProgramRig rig =
             new ProgramRig(MemoryStores.observed(MemoryStores.open(), storeCalls::add));
+
+    private final long startNanos = processorNanos();
+
+    private static long processorNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    }
+
+    @AfterEach
+    void assertThatTheWorkWasLinear() {
+        assertThat(Duration.ofNanos(processorNanos() - startNanos))
+                .isLessThan(Duration.ofSeconds(20));
+    }
 
     private static Mutation put(Bytes key) {
         return new Mutation.Put(MAIN, key, Bytes.EMPTY);

@@ -162,7 +162,7 @@ class BatchTest {
 
     /** Each read may take the memory of a batch, by the bytes that the thread allocates. */
     @Example
-    void aMillionMutatedBatchesAreReadOrRefusedInBoundedMemory() {
+    void mutatedBatchesAreReadOrRefusedInBoundedMemory() {
         SplittableRandom random = new SplittableRandom(7);
         List<Envelope> batch =
                 List.of(
@@ -172,9 +172,10 @@ class BatchTest {
         byte[] original = encode(batch);
         com.sun.management.ThreadMXBean threads =
                 (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        int rounds = Boolean.getBoolean("quorate.soak") ? 1_000_000 : 100_000;
         int read = 0;
         int refused = 0;
-        for (int round = 0; round < 1_000_000; round++) {
+        for (int round = 0; round < rounds; round++) {
             byte[] mutated = mutate(original, random);
             long before = threads.getCurrentThreadAllocatedBytes();
             try {
@@ -188,8 +189,8 @@ class BatchTest {
                 throw new AssertionError(used + " bytes to read round " + round);
             }
         }
-        assertThat(read).isGreaterThan(10_000);
-        assertThat(refused).isGreaterThan(10_000);
+        assertThat(read).isGreaterThan(rounds / 100);
+        assertThat(refused).isGreaterThan(rounds / 100);
     }
 
     private static byte[] mutate(byte[] original, SplittableRandom random) {

@@ -1,7 +1,7 @@
 package io.quorate.transport.grpc;
 
 import static io.quorate.testkit.transport.TransportRig.ONE;
-import static io.quorate.testkit.transport.TransportRig.QUICK;
+import static io.quorate.testkit.transport.TransportRig.PATIENT;
 import static io.quorate.testkit.transport.TransportRig.TWO;
 import static io.quorate.testkit.transport.TransportRig.await;
 import static io.quorate.testkit.transport.TransportRig.handshake;
@@ -35,7 +35,7 @@ class PingTest {
         try (StubPeer peer = new StubPeer(PingTest::greeting, this::answer);
                 TransportRig rig = new TransportRig(new GrpcTransportProvider())) {
             long start = System.nanoTime();
-            Transport one = rig.start(ONE, new TransportRig.Arrivals(), QUICK);
+            Transport one = rig.start(ONE, new TransportRig.Arrivals(), PATIENT);
             point(one, TWO, peer.address());
             await("ten pings", () -> pings.get() >= 10);
 

@@ -2,7 +2,6 @@ package io.quorate.transport.grpc;
 
 import static io.quorate.testkit.transport.TransportRig.ONE;
 import static io.quorate.testkit.transport.TransportRig.PATIENT;
-import static io.quorate.testkit.transport.TransportRig.QUICK;
 import static io.quorate.testkit.transport.TransportRig.TWO;
 import static io.quorate.testkit.transport.TransportRig.envelope;
 import static io.quorate.testkit.transport.TransportRig.point;
@@ -216,7 +215,12 @@ class ServerLimitsTest {
     @Test
     void aConnectionThatSendsNothingIsClosed() throws IOException {
         HostPort quick =
-                HostPort.parse(rig.start(ONE, new TransportRig.Arrivals(), QUICK).address());
+                HostPort.parse(
+                        rig.start(
+                                        ONE,
+                                        new TransportRig.Arrivals(),
+                                        with(PATIENT, "connect_timeout", "200ms"))
+                                .address());
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), quick.port())) {
             silent.setSoTimeout(30_000);
             while (silent.getInputStream().read() >= 0) {

@@ -1,7 +1,7 @@
 package io.quorate.transport.grpc;
 
 import static io.quorate.testkit.transport.TransportRig.ONE;
-import static io.quorate.testkit.transport.TransportRig.QUICK;
+import static io.quorate.testkit.transport.TransportRig.PATIENT;
 import static io.quorate.testkit.transport.TransportRig.THREE;
 import static io.quorate.testkit.transport.TransportRig.TWO;
 import static io.quorate.testkit.transport.TransportRig.await;
@@ -41,7 +41,7 @@ class WrongServerTest {
 
     private Transport callServerThatAnswers(Supplier<Metadata> answer) throws IOException {
         peer = new StubPeer(answer, (batch, call) -> batches.incrementAndGet());
-        Transport one = rig.start(ONE, new TransportRig.Arrivals(), QUICK);
+        Transport one = rig.start(ONE, new TransportRig.Arrivals(), PATIENT);
         point(one, TWO, peer.address());
         return one;
     }

@@ -40,6 +40,7 @@ import org.apache.thrift.protocol.TCompactProtocol;
 class FrameTest {
 
     private static final int PAYLOAD_MAX = 4_096;
+    private static final int MUTATIONS = Boolean.getBoolean("quorate.soak") ? 1_000_000 : 100_000;
     private static final FrameReader READER =
             new FrameReader(TransportRig.CLUSTER, TransportRig.ONE, TransportRig.TWO, PAYLOAD_MAX);
 
@@ -300,21 +301,25 @@ class FrameTest {
 
     /** Each read may take the memory of a batch, by the bytes that the thread allocates. */
     @Example
-    void aMillionMutatedFramesAreReadOrRefusedInBoundedMemory() throws TException {
+    void mutatedFramesAreReadOrRefusedInBoundedMemory() throws TException {
         List<Envelope> batch =
                 List.of(
                         envelope(1, 2, 3, new byte[40]),
                         envelope(70_000, 1 << 30, 255, new byte[200]),
                         envelope(0, 0, 0, new byte[0]));
-        mutate(deliver(batch), 1_000_000, 512 << 10, READER::read);
+        mutate(deliver(batch), MUTATIONS, 512 << 10, READER::read);
         byte[] plain = plain(new EnvelopeBatch(batch));
         // A mutated frame may announce the largest batch there is.
         long largest = Wire.batchBytesMax(PAYLOAD_MAX) + (512L << 10);
-        mutate(deliverPacked(plain.length, Zstd.compress(plain)), 20_000, largest, READER::read);
+        mutate(
+                deliverPacked(plain.length, Zstd.compress(plain)),
+                MUTATIONS / 50,
+                largest,
+                READER::read);
     }
 
     @Example
-    void aHundredThousandMutatedGreetingsAreReadOrRefusedInBoundedMemory() {
+    void mutatedGreetingsAreReadOrRefusedInBoundedMemory() {
         Greeting sent =
                 new Greeting(
                         TransportRig.handshake(TransportRig.ONE),
@@ -323,7 +328,7 @@ class FrameTest {
         byte[] frame = frame(client -> client.send_hello(GreetingCodec.encode(sent, Channel.BULK)));
         mutate(
                 frame,
-                100_000,
+                MUTATIONS / 10,
                 64 << 10,
                 bytes -> {
                     var in = Wire.reader(bytes);

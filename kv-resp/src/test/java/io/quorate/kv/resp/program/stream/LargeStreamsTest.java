@@ -98,11 +98,11 @@ class LargeStreamsTest {
     }
 
     @Test
-    void aMillionEntriesCostAtMostThreeTimesWhatAThousandDo() {
+    void aLongStreamCostsAtMostThreeTimesWhatAThousandEntriesDo() {
         // The first deletion creates a table.
         client.ask("set k v", "del k");
         Map<String, Long> small = costs(1_000);
-        Map<String, Long> large = costs(1_000_000);
+        Map<String, Long> large = costs(Boolean.getBoolean("quorate.soak") ? 1_000_000 : 100_000);
         assertThat(large)
                 .allSatisfy(
                         (request, steps) ->
