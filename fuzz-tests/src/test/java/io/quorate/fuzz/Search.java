@@ -129,7 +129,9 @@ final class Search {
                         "-artifact_prefix=" + folder + "/",
                         // The heap has its own limit; the process also holds the JVM's memory.
                         "-rss_limit_mb=0",
-                        "-timeout=60");
+                        // These two count wall time, pauses and instrumentation included.
+                        "-timeout=120",
+                        "-report_slow_units=1000");
         builder.command().addAll(options);
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         Process jazzer =
