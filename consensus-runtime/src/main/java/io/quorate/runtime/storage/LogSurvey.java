@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogSurvey implements AutoCloseable {
 
+    /** Far more than the empty segments at the end of a log, which may be lost without a trace. */
+    private static final int SPARE_SEGMENTS_MAX = 256;
+
     /**
      * A record that the log contained.
      *
@@ -66,6 +69,11 @@ final class LogSurvey implements AutoCloseable {
      *     records that the survey cannot identify
      */
     void run(Optional<SyncedMark.Stored> mark) throws IOException {
+        if (manifest.lastSegment() - manifest.firstSegment()
+                > disk.list().size() + SPARE_SEGMENTS_MAX) {
+            throw unknown(
+                    manifest.lastSegment(), 0, "segments are lost together with their outlines");
+        }
         for (long number = manifest.firstSegment(); number <= manifest.lastSegment(); number++) {
             open(number);
             walk(number);
@@ -164,6 +172,7 @@ final class LogSurvey implements AutoCloseable {
             for (OutlineFormat.Outlined record : outlined.records()) {
                 boolean isIntact =
                         segment != null
+                                && outlined.end() <= segment.size()
                                 && WalBatchReader.intactPayload(segment, record.item()).isPresent();
                 add(new Surveyed(record.item(), record.outline(), isIntact ? segment : null));
             }

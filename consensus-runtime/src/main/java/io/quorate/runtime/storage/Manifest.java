@@ -38,10 +38,16 @@ record Manifest(
     private static final int GROUP_BYTES = Integer.BYTES + Long.BYTES;
     private static final int BYTES_MAX = 16 << 20;
 
+    /** Segment numbers and LSNs are at most this, so that counting on never overflows. */
+    private static final long NUMBER_MAX = 1L << 62;
+
     Manifest {
-        if (firstSegment < 1 || lastSegment < firstSegment - 1) {
+        if (firstSegment < 1 || lastSegment < firstSegment - 1 || lastSegment > NUMBER_MAX) {
             throw new IllegalArgumentException(
                     "segments from " + firstSegment + " to " + lastSegment);
+        }
+        if (released.values().stream().anyMatch(lsn -> lsn < 1 || lsn > NUMBER_MAX)) {
+            throw new IllegalArgumentException("logs that begin at " + released);
         }
         released = Collections.unmodifiableSortedMap(new TreeMap<>(released));
     }

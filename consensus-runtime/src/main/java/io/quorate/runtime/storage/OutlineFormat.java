@@ -37,6 +37,8 @@ final class OutlineFormat {
     private static final int END_AT = 16;
     private static final int NUMBER_AT = 20;
     private static final int ENTRY_HEADER = 28;
+    private static final int RECORD_LENGTH_AT = 4;
+    private static final int RECORD_OUTLINE_SIZE_AT = 16;
     private static final int RECORD_HEADER = 20;
 
     private OutlineFormat() {}
@@ -49,6 +51,28 @@ final class OutlineFormat {
 
     /** The entry of an outline file that describes one synced batch of log records. */
     record Batch(long number, long at, long end, Bytes body) {
+
+        /** Whether the outlines fill the body, and their records fit into the batch. */
+        private boolean isWellFormed() {
+            ByteBuffer in = body.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+            long recordBytes = 0;
+            while (in.remaining() >= RECORD_HEADER) {
+                int length = in.getInt(in.position() + RECORD_LENGTH_AT);
+                int outline = in.getInt(in.position() + RECORD_OUTLINE_SIZE_AT);
+                if (length < 1
+                        || length > WalFormat.RECORD_BYTES_MAX
+                        || outline < 0
+                        || outline > in.remaining() - RECORD_HEADER) {
+                    return false;
+                }
+                recordBytes += WalFormat.recordSize(length);
+                in.position(in.position() + RECORD_HEADER + outline);
+            }
+            return !in.hasRemaining()
+                    && at >= WalFormat.FIRST_BATCH
+                    && at % WalFormat.SECTOR == 0
+                    && end == at + WalFormat.batchSize(recordBytes);
+        }
 
         List<Outlined> records() {
             ByteBuffer in = body.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
@@ -90,10 +114,11 @@ final class OutlineFormat {
                                             new LogLocation(incarnation, segment, offset));
             if (isEntry) {
                 Bytes body = Bytes.wrap(file, at + ENTRY_HEADER, size - ENTRY_HEADER);
-                batches.put(
-                        offset,
-                        new Batch(
-                                in.getLong(at + NUMBER_AT), offset, in.getInt(at + END_AT), body));
+                Batch batch =
+                        new Batch(in.getLong(at + NUMBER_AT), offset, in.getInt(at + END_AT), body);
+                if (batch.isWellFormed()) {
+                    batches.put(offset, batch);
+                }
             }
             at += isEntry ? size : 1;
         }

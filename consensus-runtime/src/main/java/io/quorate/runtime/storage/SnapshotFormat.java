@@ -127,7 +127,9 @@ final class SnapshotFormat {
                 || all.getLong(0) != MAGIC
                 || (all.getInt(VERSION_AT) != WalFormat.VERSION
                         && all.getInt(VERSION_AT) != CHECKPOINT_VERSION)
-                || all.getInt(12) != group) {
+                || all.getInt(12) != group
+                || all.getLong(16) < 1
+                || all.getLong(24) < 0) {
             return Optional.empty();
         }
         Bytes header = Bytes.copyOf(all.duplicate().position(FIXED).limit(FIXED + length));

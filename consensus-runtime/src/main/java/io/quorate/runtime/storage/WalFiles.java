@@ -33,6 +33,7 @@ final class WalFiles {
         }
         Manifest manifest = Manifest.read(disk, context);
         if (manifest.lastSegment() < manifest.firstSegment()) {
+            checkNeverWritten(disk, manifest);
             return create(disk, manifest, segmentBytes, redundancy);
         }
         TreeMap<Integer, FileSnapshotStore> snapshots = FileSnapshotStore.openAll(disk, redundancy);
@@ -84,6 +85,21 @@ final class WalFiles {
         mark.sync(redundancy.upperBound(1, false));
         LogWriter writer = new LogWriter(files, mark, null, 0, 1);
         return new Opened(files, writer, new TreeMap<>(), new TreeMap<>());
+    }
+
+    /** A manifest without segments must not make a start erase a log that has records. */
+    private static void checkNeverWritten(Disk disk, Manifest manifest) throws IOException {
+        boolean hasSynced =
+                SyncedMark.stored(disk, manifest.identity().incarnation())
+                        .filter(stored -> stored.mark().batch() > 0)
+                        .isPresent();
+        if (hasSynced || disk.list().stream().anyMatch(OutlineFiles::isName)) {
+            throw new ConsensusError.Corrupt(
+                            disk.description() + "/" + Manifest.NAME,
+                            0,
+                            "it lists no segment, though records were synced")
+                    .asException();
+        }
     }
 
     private static void checkNoStorageFiles(Disk disk, List<String> names) {

@@ -132,7 +132,8 @@ final class WalFormat {
      */
     static long segmentSize(ByteBuffer sector, UUID incarnation, long number) {
         long size = sector.getLong(SEGMENT_SIZE_AT);
-        return sector.equals(segmentHeader(incarnation, number, size)) ? size : 0;
+        boolean isPossible = size > FIRST_BATCH && size <= Integer.MAX_VALUE && size % SECTOR == 0;
+        return isPossible && sector.equals(segmentHeader(incarnation, number, size)) ? size : 0;
     }
 
     /** Stores the checksum of a sector's other bytes in its last four bytes. */

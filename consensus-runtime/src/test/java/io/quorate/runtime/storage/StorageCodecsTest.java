@@ -88,8 +88,9 @@ class StorageCodecsTest {
     @Property(seed = "1", tries = 200)
     void segmentHeaders(
             @ForAll long number,
-            @ForAll @LongRange(min = 1) long size,
+            @ForAll @LongRange(min = 2, max = Integer.MAX_VALUE / WalFormat.SECTOR) long sectors,
             @ForAll(supplier = Damage.Any.class) Damage damage) {
+        long size = sectors * WalFormat.SECTOR;
         Bytes header = Bytes.copyOf(WalFormat.segmentHeader(INCARNATION, number, size));
 
         assertThat(WalFormat.segmentSize(buffer(header), INCARNATION, number)).isEqualTo(size);
@@ -218,7 +219,7 @@ class StorageCodecsTest {
                         uuids(),
                         numbers,
                         numbers,
-                        Arbitraries.maps(ints(), longs()).ofMaxSize(3))
+                        Arbitraries.maps(ints(), numbers).ofMaxSize(3))
                 .as(
                         (node, incarnation, first, count, released) ->
                                 new Manifest(
