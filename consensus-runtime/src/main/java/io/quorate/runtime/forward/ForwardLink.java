@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries what a follower forwards to its leader, the outcomes, and clock readings. The items of
@@ -20,6 +22,8 @@ import java.util.Map;
  * fit. Items may be lost, duplicated and reordered. Thread-safe.
  */
 public final class ForwardLink {
+    private static final Logger LOG = LoggerFactory.getLogger(ForwardLink.class);
+
     private static final int BATCH_BYTES_MAX = 256 << 10;
 
     /** What an item takes in an envelope beside its body. */
@@ -118,11 +122,12 @@ public final class ForwardLink {
         }
     }
 
+    /** The items up to the first that is cut short. */
     private static List<Run> decode(Bytes payload) {
         List<Run> runs = new ArrayList<>(1);
         Run run = null;
         ByteBuffer in = payload.asByteBuffer();
-        while (in.hasRemaining()) {
+        while (hasItem(in)) {
             long session = in.getLong();
             long sequence = in.getLong();
             int end = in.getInt() + in.position();
@@ -133,7 +138,16 @@ public final class ForwardLink {
             run.bodies().add(payload.slice(in.position(), end));
             in.position(end);
         }
+        if (in.hasRemaining()) {
+            LOG.warn("the last {} bytes of a forwarded envelope are no item", in.remaining());
+        }
         return runs;
+    }
+
+    private static boolean hasItem(ByteBuffer in) {
+        int left = in.remaining() - ITEM_HEADER_BYTES;
+        return left >= 0
+                && Integer.toUnsignedLong(in.getInt(in.position() + 2 * Long.BYTES)) <= left;
     }
 
     public void send(NodeId to, Kind kind, Run run) {

@@ -256,7 +256,9 @@ public final class ForwardedCalls implements AutoCloseable {
 
     /** A call that may have run gets no refusal, which its caller would take for its outcome. */
     private void onCall(Boot from, long number, Bytes body) {
-        if (body.getLong(0) == host.boot() && isNew(from, number, body.getLong(Long.BYTES))) {
+        if (body.size() >= HEADER_BYTES
+                && body.getLong(0) == host.boot()
+                && isNew(from, number, body.getLong(Long.BYTES))) {
             handler.answer(body.slice(HEADER_BYTES, body.size()))
                     .thenAccept(
                             answer ->

@@ -49,7 +49,7 @@ final class Announcements {
         long now = nanoTime.getAsLong();
         heard.put(
                 peer,
-                in.hasRemaining()
+                in.remaining() >= Integer.BYTES + Long.BYTES
                         ? new Heard(in.getInt(), in.getLong(), now)
                         : new Heard(0, 0, now));
         update();

@@ -95,14 +95,20 @@ sealed interface ContextCommand {
 
     /** Whether a command that begins with {@link SessionCommand#MARK} is one of these. */
     static boolean isOne(Bytes marked) {
-        byte kind = marked.get(Long.BYTES);
+        byte kind = SessionCommand.kindOf(marked);
         return kind >= ANNOUNCE && kind <= REQUIRING;
     }
 
-    /** Decodes a command that {@link #isOne}. */
+    /**
+     * Decodes a command that {@link #isOne}.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
     static ContextCommand decode(Bytes command) {
+        byte kind = SessionCommand.kindOf(command);
+        SessionCommand.requireSize(command, HEADER_BYTES + fixedBytesOf(kind));
         Bytes body = after(command, HEADER_BYTES);
-        return switch (command.get(Long.BYTES)) {
+        return switch (kind) {
             case ANNOUNCE ->
                     new Announce(
                             body.getLong(0),
@@ -110,6 +116,15 @@ sealed interface ContextCommand {
             case FIRE -> new Fire(Stamp.of(body), body.asByteBuffer().getInt(Stamp.BYTES));
             case STAMPED -> new Stamped(Stamp.of(body), after(body, Stamp.BYTES));
             default -> new Requiring(body.asByteBuffer().getInt(), after(body, Integer.BYTES));
+        };
+    }
+
+    private static int fixedBytesOf(byte kind) {
+        return switch (kind) {
+            case ANNOUNCE -> Long.BYTES;
+            case FIRE -> Stamp.BYTES + Integer.BYTES;
+            case STAMPED -> Stamp.BYTES;
+            default -> Integer.BYTES;
         };
     }
 

@@ -55,7 +55,12 @@ record Outcome(Kind kind, Bytes detail) {
         if (!SessionCommand.isMarked(encoded)) {
             return applied(encoded);
         }
-        int at = SessionCommand.MARK.size();
-        return new Outcome(KINDS.get(encoded.get(at)), encoded.slice(at + 1, encoded.size()));
+        int kind = SessionCommand.kindOf(encoded);
+        if (kind < 0 || kind >= KINDS.size()) {
+            throw new IllegalArgumentException(
+                    "an outcome of kind " + kind + " needs a newer version of Quorate");
+        }
+        return new Outcome(
+                KINDS.get(kind), encoded.slice(SessionCommand.MARK.size() + 1, encoded.size()));
     }
 }

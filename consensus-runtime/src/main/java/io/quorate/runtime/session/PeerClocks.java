@@ -38,6 +38,9 @@ final class PeerClocks {
     /** How long a leader without connections must lead before it stamps commands by itself. */
     private static final long ALONE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** The time and two flags. */
+    private static final int READING_BYTES_MIN = Long.BYTES + 2;
+
     private final EngineContext context;
     private final ForwardLink link;
     private final ClockReadings readings;
@@ -121,6 +124,9 @@ final class PeerClocks {
     }
 
     void onReading(NodeId peer, Bytes reading, boolean isRequest) {
+        if (reading.size() < READING_BYTES_MIN) {
+            return;
+        }
         ByteBuffer in = reading.asByteBuffer();
         readings.record(peer, in.getLong());
         lacksRows.put(peer, in.get() != 0);

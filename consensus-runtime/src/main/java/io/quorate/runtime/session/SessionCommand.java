@@ -92,7 +92,8 @@ sealed interface SessionCommand {
          * number that is higher by {@code distance}.
          */
         boolean isContinuedBy(Bytes next, int distance) {
-            return isMarked(next)
+            return next.size() >= overhead(null)
+                    && isMarked(next)
                     && next.get(Long.BYTES) == CALL
                     && number(next, 0) == timeMillis
                     && number(next, 1) == session
@@ -147,14 +148,17 @@ sealed interface SessionCommand {
     /**
      * Decodes a command that begins with {@link #MARK}.
      *
-     * @throws RuntimeException if a newer build wrote it. The replica must stop, not skip the
-     *     command, because other replicas may apply it
+     * @throws IllegalArgumentException if it is malformed, or a newer build wrote it. The replica
+     *     must stop, not skip the command, because other replicas may apply it
      */
     static SessionCommand decode(Bytes command) {
-        byte kind = command.get(MARK.size());
+        byte kind = kindOf(command);
         return switch (kind) {
             case BLANK -> new Blank();
-            case OPEN -> new Open(number(command, 0), number(command, 1));
+            case OPEN -> {
+                requireSize(command, MARK.size() + 1 + 2 * Long.BYTES);
+                yield new Open(number(command, 0), number(command, 1));
+            }
             case CALL, KEYED_CALL -> decodeCall(command, kind == KEYED_CALL);
             default ->
                     throw new IllegalArgumentException(
@@ -164,13 +168,28 @@ sealed interface SessionCommand {
         };
     }
 
+    /** The byte after {@link #MARK}. */
+    static byte kindOf(Bytes marked) {
+        return requireSize(marked, MARK.size() + 1).get(MARK.size());
+    }
+
+    /** Refuses a command or an outcome with fewer bytes than its kind needs. */
+    static Bytes requireSize(Bytes marked, int bytesMin) {
+        if (marked.size() < bytesMin) {
+            throw new IllegalArgumentException(
+                    "a command or outcome of a session is cut short: " + marked);
+        }
+        return marked;
+    }
+
     /** Reads the {@code long} with this index among those that follow the kind byte. */
     private static long number(Bytes command, int index) {
         return command.getLong(Long.BYTES + 1 + index * Long.BYTES);
     }
 
     private static Call decodeCall(Bytes command, boolean hasKey) {
-        Key key = hasKey ? readKey(command.asByteBuffer().position(Call.overhead(null))) : null;
+        requireSize(command, Call.overhead(null));
+        Key key = hasKey ? readKey(command) : null;
         return new Call(
                 number(command, 0),
                 number(command, 1),
@@ -190,10 +209,13 @@ sealed interface SessionCommand {
                 - (call.get(end - 2) << Byte.SIZE | Byte.toUnsignedInt(call.get(end - 1)));
     }
 
-    private static Key readKey(ByteBuffer in) {
+    private static Key readKey(Bytes call) {
+        int nameAt = Call.overhead(null) + Long.BYTES + Integer.BYTES + 1;
+        ByteBuffer in = requireSize(call, nameAt).asByteBuffer().position(Call.overhead(null));
         long lifetimeMillis = in.getLong();
         int keysMax = in.getInt();
         byte[] name = new byte[Byte.toUnsignedInt(in.get())];
+        requireSize(call, nameAt + name.length);
         in.get(name);
         return new Key(lifetimeMillis, keysMax, Bytes.wrap(name));
     }

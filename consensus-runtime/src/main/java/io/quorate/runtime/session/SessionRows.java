@@ -2,6 +2,7 @@ package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.session.SessionTable;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -97,6 +98,21 @@ final class SessionRows implements SessionTable.Changes {
     /** The packed key in a row of the kind {@link #KEY}. */
     static byte[] packedKeyOf(Bytes key, Bytes value) {
         return UsedKey.decode(key.slice(1, key.size()), value).pack();
+    }
+
+    /** Whether a row has all the fields of its kind. */
+    static boolean isComplete(Bytes key, Bytes value) {
+        return !key.isEmpty()
+                && switch (key.get(0)) {
+                    case TIME -> value.size() >= 1 + Long.BYTES;
+                    case SESSION -> key.size() == 1 + Long.BYTES && value.size() >= 3 * Long.BYTES;
+                    case OUTCOME -> key.size() == 1 + 2 * Long.BYTES;
+                    case KEY ->
+                            key.size() <= 1 + SubmitLimits.KEY_BYTES_MAX
+                                    && value.size() >= Long.BYTES + Integer.BYTES;
+                    case TIMER -> value.size() >= 4 * Long.BYTES;
+                    default -> true;
+                };
     }
 
     /** Visits the rows of one kind. */

@@ -60,6 +60,10 @@ record SnapshotWithRows(Map<Bytes, Bytes> rows, List<byte[]> packedKeys, InputSt
         for (int keySize = in.readInt(); keySize != END_OF_ROWS; keySize = in.readInt()) {
             Bytes key = read(in, keySize);
             Bytes value = read(in, in.readInt());
+            if (!SessionRows.isComplete(key, value)) {
+                throw new IOException(
+                        "the snapshot has a damaged session row, with the key " + key);
+            }
             if (key.get(0) == SessionRows.KEY) {
                 packedKeys.add(SessionRows.packedKeyOf(key, value));
             } else {
