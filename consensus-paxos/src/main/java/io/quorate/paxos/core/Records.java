@@ -148,8 +148,16 @@ final class Records {
                 default -> throw new IllegalArgumentException("record of unknown kind " + tag);
             }
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("record of " + record + " ends too early", e);
+            throw endsEarly(record, e);
         }
+        requireEnd(in);
+    }
+
+    private static IllegalArgumentException endsEarly(Bytes record, RuntimeException cause) {
+        return new IllegalArgumentException("record of " + record + " ends too early", cause);
+    }
+
+    private static void requireEnd(ByteBuffer in) {
         if (in.hasRemaining()) {
             throw new IllegalArgumentException(in.remaining() + " bytes too many in a record");
         }
@@ -157,13 +165,17 @@ final class Records {
 
     /** The values in a record, if it has any. */
     static List<Item> items(Bytes record) {
-        byte tag = record.get(0);
-        if (tag != ACCEPTED && tag != CHOSEN) {
+        if (record.isEmpty() || (record.get(0) != ACCEPTED && record.get(0) != CHOSEN)) {
             return List.of();
         }
-        ByteBuffer in = record.asByteBuffer();
-        in.get();
-        return readItems(in, record);
+        ByteBuffer in = record.asByteBuffer().position(1);
+        try {
+            List<Item> items = readItems(in, record);
+            requireEnd(in);
+            return items;
+        } catch (BufferUnderflowException e) {
+            throw endsEarly(record, e);
+        }
     }
 
     private static List<Item> readItems(ByteBuffer in, Bytes record) {
@@ -180,6 +192,10 @@ final class Records {
             int size = in.getInt();
             if (size < 0 || size > in.remaining()) {
                 throw new IllegalArgumentException("a value of " + size + " bytes in a record");
+            }
+            if (era >= slot || ballot <= 0) {
+                throw new IllegalArgumentException(
+                        "a value in slot " + slot + " has ballot " + ballot + " and era " + era);
             }
             Bytes payload = record.slice(in.position(), in.position() + size);
             in.position(in.position() + size);

@@ -91,7 +91,9 @@ final class Records {
     }
 
     static boolean isCommand(Bytes record) {
-        return isEntry(record) && record.get(ENTRY_OVERHEAD_BYTES - 1) == Entry.Kind.COMMAND.code();
+        return isEntry(record)
+                && record.size() >= ENTRY_OVERHEAD_BYTES
+                && record.get(ENTRY_OVERHEAD_BYTES - 1) == Entry.Kind.COMMAND.code();
     }
 
     static boolean isEntry(Bytes record) {
