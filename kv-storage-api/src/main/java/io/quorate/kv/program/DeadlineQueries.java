@@ -2,6 +2,7 @@ package io.quorate.kv.program;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,8 +71,18 @@ public final class DeadlineQueries {
             field.copyTo(out.putInt(field.size()));
         }
 
+        /**
+         * @throws IllegalArgumentException if the reply is malformed
+         */
         public static Page decode(Bytes reply) {
-            ByteBuffer in = reply.asByteBuffer();
+            try {
+                return readFrom(reply.asByteBuffer());
+            } catch (BufferUnderflowException e) {
+                throw new IllegalArgumentException("a page of deadlines is cut short", e);
+            }
+        }
+
+        private static Page readFrom(ByteBuffer in) {
             long version = in.getLong();
             boolean hasMore = in.get() == 1;
             List<Entry> entries = new ArrayList<>();
@@ -82,7 +93,11 @@ public final class DeadlineQueries {
         }
 
         private static Bytes read(ByteBuffer in) {
-            byte[] field = new byte[in.getInt()];
+            int size = in.getInt();
+            if (size < 0 || size > in.remaining()) {
+                throw new BufferUnderflowException();
+            }
+            byte[] field = new byte[size];
             in.get(field);
             return Bytes.wrap(field);
         }

@@ -135,7 +135,10 @@ public record MergedCall(KvCommand.Run call, List<Part> parts) {
     public static List<Optional<KvOutcome>> decodeOutcomes(Bytes reply) {
         List<Optional<KvOutcome>> outcomes = new ArrayList<>();
         for (ByteBuffer in = reply.asByteBuffer(); in.hasRemaining(); ) {
-            int size = in.getInt();
+            int size = in.remaining() < Integer.BYTES ? Integer.MAX_VALUE : in.getInt();
+            if (size < NOT_RUN || size > in.remaining()) {
+                throw new IllegalArgumentException("the outcomes of a merged call are cut short");
+            }
             if (size == NOT_RUN) {
                 outcomes.add(Optional.empty());
             } else {

@@ -3,6 +3,7 @@ package io.quorate.kv.state;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvError;
+import io.quorate.kv.KvException;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.KvStore;
@@ -13,6 +14,7 @@ import io.quorate.kv.StoreSize;
 import io.quorate.kv.program.Programs;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.BufferUnderflowException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +80,17 @@ final class StateWriter {
     }
 
     private Meta load(KvView view) {
+        try {
+            return loadRecords(view);
+        } catch (BufferUnderflowException
+                | IndexOutOfBoundsException
+                | IllegalArgumentException
+                | KvException e) {
+            throw new IllegalStateException("a record of the state is damaged: " + e, e);
+        }
+    }
+
+    private Meta loadRecords(KvView view) {
         Meta meta = StateRecords.meta(view);
         TreeMap<String, Long> stored = StateRecords.families(view);
         families.reset(stored);
