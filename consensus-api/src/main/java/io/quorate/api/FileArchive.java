@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -63,13 +64,21 @@ public final class FileArchive implements CheckpointFormat {
         }
         for (int left = data.readInt(); left > 0; left--) {
             String name = data.readUTF();
-            if (!directory.resolve(name).toFile().getName().equals(name)) {
+            if (!isFileName(name, directory)) {
                 throw new IOException("the snapshot has a file named '" + name + "'");
             }
             try (FileOutputStream out = new FileOutputStream(directory.resolve(name).toFile())) {
                 copy(in, out, data.readLong(), name);
                 out.getFD().sync();
             }
+        }
+    }
+
+    private static boolean isFileName(String name, Path directory) {
+        try {
+            return directory.resolve(name).toFile().getName().equals(name);
+        } catch (InvalidPathException e) {
+            return false;
         }
     }
 

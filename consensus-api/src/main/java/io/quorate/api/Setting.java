@@ -1,6 +1,8 @@
 package io.quorate.api;
 
 import java.math.BigDecimal;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -120,7 +122,8 @@ public record Setting(
         return switch (type) {
             case BOOLEAN -> value.equals("true") || value.equals("false");
             case CHOICE -> choices.contains(value);
-            case TEXT, PATH -> true;
+            case TEXT -> true;
+            case PATH -> isPath(value);
             case FRACTION -> isFraction(value);
             case NUMBER, DURATION, SIZE ->
                     scalar(value).filter(n -> n >= min && n <= max).isPresent();
@@ -146,7 +149,8 @@ public record Setting(
             case FRACTION -> ", such as 0.25";
             case DURATION -> ", such as 250ms or 5s";
             case SIZE -> ", such as 4096 or 64MiB";
-            case BOOLEAN, CHOICE, TEXT, PATH, NUMBER -> "";
+            case PATH -> " whose characters this system and its locale allow";
+            case BOOLEAN, CHOICE, TEXT, NUMBER -> "";
         };
     }
 
@@ -166,6 +170,14 @@ public record Setting(
             }
         }
         return value + units[units.length - 1];
+    }
+
+    private static boolean isPath(String value) {
+        try {
+            return Path.of(value).getNameCount() >= 0;
+        } catch (InvalidPathException e) {
+            return false;
+        }
     }
 
     private static boolean isFraction(String value) {

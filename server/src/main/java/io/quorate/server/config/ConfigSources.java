@@ -7,6 +7,7 @@ import io.quorate.server.dialect.Numbers;
 import io.quorate.server.dialect.Translation;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,6 +66,18 @@ final class ConfigSources {
 
     void readFile(Path file) {
         fileName = String.valueOf(file.getFileName());
+        try {
+            readToml(file);
+        } catch (InvalidPathException e) {
+            mistakes.add(
+                    new Mistake(
+                            file.toString(),
+                            "the file",
+                            "names an invalid path: " + e.getMessage()));
+        }
+    }
+
+    private void readToml(Path file) {
         TomlParseResult toml;
         try {
             SavedToml saved = SavedToml.read(file);

@@ -2,6 +2,7 @@ package io.quorate.server.dialect;
 
 import io.quorate.api.HostPort;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -13,6 +14,10 @@ import java.util.stream.Stream;
  * ports.
  */
 final class FreePorts {
+
+    /** The mistake in addresses for which {@link #next} finds nothing. */
+    static final String NONE =
+            "has ports from which no further ones can be derived; choose ports that are closer together";
 
     private static final int STEP = 1_000;
     private static final int PORT_MAX = 65_535;
@@ -32,8 +37,11 @@ final class FreePorts {
                         .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** For each known address, an address on the same host with a port that is not taken. */
-    List<HostPort> next() {
+    /**
+     * For each known address, an address on the same host with a port that is not taken; empty if
+     * no shift fits all.
+     */
+    Optional<List<HostPort>> next() {
         for (int sign : new int[] {1, -1}) {
             for (int distance = STEP; distance < PORT_MAX; distance += STEP) {
                 int shift = sign * distance;
@@ -42,11 +50,11 @@ final class FreePorts {
                                 .map(at -> new HostPort(at.host(), shifted(at, shift)))
                                 .toList();
                 if (found.stream().allMatch(at -> at.port() > 0 && !taken.contains(at.port()))) {
-                    return found;
+                    return Optional.of(found);
                 }
             }
         }
-        throw new IllegalStateException("no ports are left beside " + known);
+        return Optional.empty();
     }
 
     private static int shifted(HostPort address, int shift) {

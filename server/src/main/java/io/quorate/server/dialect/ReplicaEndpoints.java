@@ -41,7 +41,11 @@ final class ReplicaEndpoints implements Form {
             places.add(given);
             endpoints.add(endpoint.get());
         }
-        List<HostPort> forPeers = new FreePorts(endpoints, List.of()).next();
+        List<HostPort> forPeers = new FreePorts(endpoints, List.of()).next().orElse(null);
+        if (forPeers == null) {
+            into.problem(ENDPOINTS, places.get(0), FreePorts.NONE);
+            return;
+        }
         for (int i = 0; i < endpoints.size(); i++) {
             Given place = places.get(i);
             Map<String, Given> member = new LinkedHashMap<>();

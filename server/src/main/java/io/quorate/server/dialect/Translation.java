@@ -104,7 +104,11 @@ public final class Translation {
                         Optional.ofNullable(member.get("address"))
                                 .flatMap(at -> HostPort.findLenient(at.text()))
                                 .ifPresent(peers::add));
-        List<HostPort> free = new FreePorts(known, peers).next();
+        List<HostPort> free = new FreePorts(known, peers).next().orElse(null);
+        if (free == null) {
+            problem("the file", addresses.get(0), FreePorts.NONE);
+            return addresses;
+        }
         List<Given> found = new ArrayList<>();
         for (int i = 0; i < addresses.size(); i++) {
             // An invalid address stays as it is, and is refused later.
