@@ -1,0 +1,154 @@
+package io.quorate.api;
+
+import io.quorate.fuzz.Parser;
+import io.quorate.fuzz.Parts;
+import io.quorate.fuzz.Scratch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.spec.X509EncodedKeySpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** The notations of settings, and the files of keys and certificates. */
+public final class ApiParsers {
+
+    private static final List<NodeId> VOTERS =
+            Membership.initial(Member.voters("a", "b", "c", "d")).voters();
+    private static final List<Setting> SETTINGS =
+            List.of(
+                    Setting.bool("b", true, ""),
+                    Setting.number("n", 1, Long.MIN_VALUE, Long.MAX_VALUE, ""),
+                    Setting.fraction("f", 0.5, ""),
+                    Setting.duration(
+                            "d",
+                            Duration.ofSeconds(5),
+                            Duration.ZERO,
+                            Duration.ofMillis(Long.MAX_VALUE),
+                            ""),
+                    Setting.size("s", 1 << 20, 0, Long.MAX_VALUE, ""),
+                    Setting.path("p", "data", ""));
+
+    private ApiParsers() {}
+
+    public static Parser addresses() {
+        return Parser.of(
+                () -> Parts.texts("localhost:7001", "127.0.0.1:1", "[::1]:7001", "::1:7001"),
+                input -> {
+                    String text = input.toUtf8();
+                    HostPort.problem(text);
+                    HostPort address = Parser.required(HostPort.findLenient(text));
+                    return Parser.unrefused(() -> HostPort.parse(address.toString()));
+                });
+    }
+
+    /** The first byte chooses the type. A value that passes the check must be usable. */
+    public static Parser settingValues() {
+        return Parser.of(
+                () ->
+                        IntStream.range(0, SETTINGS.size())
+                                .mapToObj(
+                                        i ->
+                                                Parts.prefixed(
+                                                        i,
+                                                        Bytes.utf8(SETTINGS.get(i).defaultValue())))
+                                .toList(),
+                input -> {
+                    Setting setting = SETTINGS.get(Parts.kind(input) % SETTINGS.size());
+                    String value = Parts.body(input).toUtf8();
+                    Parser.required(
+                            Optional.of(value).filter(text -> setting.problem(text).isEmpty()));
+                    return Parser.unrefused(
+                            () ->
+                                    switch (setting.type()) {
+                                        case NUMBER, DURATION, SIZE ->
+                                                setting.scalar(value)
+                                                        .filter(number -> number >= setting.min())
+                                                        .orElseThrow();
+                                        case FRACTION -> Double.parseDouble(value);
+                                        case PATH -> Path.of(value);
+                                        default -> value;
+                                    });
+                });
+    }
+
+    public static Parser quorumRules() {
+        return Parser.of(
+                () -> Parts.texts("majority", "simple:3,2", "grid:2x2", "weighted:1=2, 2=1,3=1"),
+                input -> {
+                    QuorumRule rule = Parser.required(QuorumRule.find(input.toUtf8(), VOTERS));
+                    Set<NodeId> up = Set.copyOf(VOTERS);
+                    return Parser.unrefused(
+                            () ->
+                                    List.of(
+                                            rule.canElect(up),
+                                            rule.canDecide(up),
+                                            rule.bearableLosses(up)));
+                });
+    }
+
+    /** Only the wrappers of keys and certificates are ours; the JDK parses what is in them. */
+    public static Parser tlsFiles() {
+        PublicKey wanted = Parser.unrefused(ApiParsers::publicKey);
+        return Parser.of(
+                        ApiParsers::keysAndCertificates,
+                        input -> {
+                            TlsFile file = new TlsFile(Scratch.file("tls", input));
+                            return List.of(
+                                    file.insteadOfKey(),
+                                    file.insteadOfCertificate(),
+                                    file.certificates(),
+                                    file.keys(wanted));
+                        })
+                .refusingWith(IOException.class)
+                .withExtremes(Bytes.utf8("-----BEGIN CERTIFICATE-----" + "A".repeat(100_000)))
+                .withDamagedMax(1_000);
+    }
+
+    private static PublicKey publicKey() throws GeneralSecurityException {
+        byte[] encoded = Parts.hex("302a300506032b656e032100" + "09".repeat(32)).toByteArray();
+        return KeyFactory.getInstance("X25519").generatePublic(new X509EncodedKeySpec(encoded));
+    }
+
+    private static List<Bytes> keysAndCertificates() {
+        Der one = Der.integer(1);
+        Der octets = new Der(Der.OCTETS, new byte[130]);
+        Map<String, Der> labelled =
+                new TreeMap<>(
+                        Map.of(
+                                "PRIVATE KEY",
+                                Der.sequence(one, Der.sequence(), octets),
+                                "RSA PRIVATE KEY",
+                                Der.sequence(one, one, one),
+                                "EC PRIVATE KEY",
+                                Der.sequence(one, octets),
+                                "CERTIFICATE",
+                                Der.sequence(
+                                        Der.sequence(),
+                                        Der.sequence(),
+                                        new Der(Der.BITS, new byte[1]))));
+        List<Bytes> seeds = new ArrayList<>();
+        labelled.forEach(
+                (label, der) -> {
+                    seeds.add(Bytes.wrap(der.encoded()));
+                    seeds.add(
+                            Bytes.utf8(
+                                    "-----BEGIN %s-----\n%s\n-----END %s-----\n"
+                                            .formatted(
+                                                    label,
+                                                    Base64.getEncoder()
+                                                            .encodeToString(der.encoded()),
+                                                    label)));
+                });
+        return seeds;
+    }
+}
