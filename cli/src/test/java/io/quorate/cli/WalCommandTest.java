@@ -159,11 +159,13 @@ class WalCommandTest {
 
     private Node start(String engine) throws IOException {
         Path file = directory.resolve("quorate.toml");
+        // The front end of etcd's API would open a session, and so write at a time of its own.
         Files.writeString(
                 file,
                 new LocalClusterConfig("quorate", engine, "inmemory", "wal", "memory", 1)
-                        .toml(directory));
-        List<String> sets = List.of("server.admin=local", "storage.wal.segment_bytes=8MiB");
+                        .toml(directory)
+                        .replaceAll("etcd_address = .*\n", ""));
+        List<String> sets = List.of("server.admin=local", "storage.wal.segment_bytes=1MiB");
         Config config = new ConfigReader().read(file, Map.of(), sets);
         assertThat(config.mistakes()).isEmpty();
         Node node = Node.start(NodeConfigs.of(config, NodeId.of(1)));

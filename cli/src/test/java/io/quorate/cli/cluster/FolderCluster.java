@@ -20,12 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** A cluster's folder, whose nodes run in this process or in those of {@code quorate up}. */
 final class FolderCluster implements AutoCloseable {
 
+    private static final Pattern VERSION = Pattern.compile("version\\W+(\\d+)");
+
     private final ClusterFolder folder;
     private final TreeMap<Integer, Node> running = new TreeMap<>();
+    private long lastVersion;
 
     FolderCluster(Path directory, String... options) throws IOException {
         folder = new ClusterFolder(directory);
@@ -108,9 +112,15 @@ final class FolderCluster implements AutoCloseable {
         return leader[0];
     }
 
-    /** Waits until all nodes in this process have applied what any of them has. */
+    /**
+     * Waits until all nodes in this process have applied the last put, and what any of them has.
+     */
     void awaitApplied() {
-        long newest = running.values().stream().mapToLong(FolderCluster::applied).max().orElse(0);
+        // A status trails the replies of its node by up to a tick.
+        long newest =
+                running.values().stream()
+                        .mapToLong(FolderCluster::applied)
+                        .reduce(lastVersion, Math::max);
         TestNodes.await(() -> running.values().stream().allMatch(node -> applied(node) >= newest));
     }
 
@@ -130,7 +140,17 @@ final class FolderCluster implements AutoCloseable {
 
     /** Runs a command that has to succeed. */
     Cli ok(String... words) {
-        return succeeded(run(words));
+        Cli done = succeeded(run(words));
+        if (List.of(words).contains("put")) {
+            lastVersion =
+                    Long.parseLong(
+                            VERSION.matcher(done.out())
+                                    .results()
+                                    .findFirst()
+                                    .orElseThrow()
+                                    .group(1));
+        }
+        return done;
     }
 
     /** Each member's number and role. */

@@ -34,15 +34,17 @@ class HttpTest {
     void metricsStatusAndClientReportTheSameFigures() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0");
                 KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+            long version = 0;
             for (int i = 0; i < 20; i++) {
-                client.put("default", Bytes.utf8("k" + i), Bytes.utf8("v")).join();
+                version = client.put("default", Bytes.utf8("k" + i), Bytes.utf8("v")).join();
             }
             client.get("default", Bytes.utf8("k1"), ReadMode.LINEARIZABLE).join();
             int leader = nodes.leader();
+            nodes.awaitApplied(leader, version);
             Map<String, Object> status = JsonText.object(get(nodes.node(leader), "/status"));
             String metrics = get(nodes.node(leader), "/metrics");
             StatusReply reported = askedByClient(nodes.address(leader));
-            assertThat(reported.getDecided()).isGreaterThanOrEqualTo(20);
+            assertThat(reported.getDecided()).isEqualTo(version);
             assertThat(status.get("decided")).isEqualTo((double) reported.getDecided());
             assertThat(metric(metrics, "quorate_decided_position"))
                     .isEqualTo(reported.getDecided());

@@ -62,16 +62,15 @@ class MixedSettingsTest {
             restart(nodes, 2, SMALLEST);
             restart(nodes, 3, SMALLEST);
             TestNodes.await(() -> nodes.leader() == 1);
+            long position;
             try (KvClient client = client(nodes, 1, protocol)) {
                 client.now().put("default", KEY, VALUE);
-                client.now().put("default", Bytes.utf8("v"), VALUE);
+                position = client.now().put("default", Bytes.utf8("v"), VALUE);
             }
-            long position = nodes.node(1).engineStatus().orElseThrow().applied();
             restart(nodes, 3, SMALLEST);
 
             for (int id = 1; id <= 3; id++) {
-                Node node = nodes.node(id);
-                TestNodes.await(() -> node.engineStatus().orElseThrow().applied() >= position);
+                nodes.awaitApplied(id, position);
                 try (KvClient client = client(nodes, id, protocol)) {
                     assertThat(client.now().get("default", Bytes.utf8("v"), ReadMode.LINEARIZABLE))
                             .contains(VALUE);

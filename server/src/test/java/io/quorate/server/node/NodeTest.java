@@ -143,8 +143,10 @@ class NodeTest {
         try (TestNodes nodes = TestNodes.replicated(directory, 1);
                 KvClient client = client(nodes.address(1))) {
             long first = put(client, "a", "1");
-            assertThat(put(client, "b", "2")).isGreaterThan(first);
+            long second = put(client, "b", "2");
+            assertThat(second).isGreaterThan(first);
             assertThat(value(client, "a")).contains(Bytes.utf8("1"));
+            nodes.awaitApplied(1, second);
             StatusReply status = get(client.status(true));
             assertThat(status.getMode()).isEqualTo("replicated");
             assertThat(status.getLeading()).isTrue();

@@ -187,6 +187,18 @@ public final class TestNodes implements AutoCloseable {
         return agreed ? leader : 0;
     }
 
+    /** Waits until a node's status, which trails its replies by up to a tick, shows a version. */
+    void awaitApplied(int id, long version) {
+        await(
+                () ->
+                        node(id).engineStatus()
+                                .filter(
+                                        status ->
+                                                Math.min(status.decided(), status.applied())
+                                                        >= version)
+                                .isPresent());
+    }
+
     /** The number of other nodes that a leader has heard from lately. */
     long inTouch(int leader) {
         return node(leader).engineStatus().orElseThrow().peers().stream()
