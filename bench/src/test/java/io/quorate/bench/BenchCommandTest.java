@@ -9,10 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(120)
 class BenchCommandTest {
 
     @TempDir private Path folder;
@@ -122,7 +120,6 @@ class BenchCommandTest {
     }
 
     @Test
-    @Timeout(600)
     void leaderIsKilledAndNothingIsLost() throws IOException {
         Path json = folder.resolve("out.json");
         Cli bench =

@@ -9,11 +9,9 @@ import io.quorate.server.browser.Tab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of {@code bench --report} in a real browser. */
-@Timeout(60)
 class ReportPageTest {
 
     @TempDir private Path folder;

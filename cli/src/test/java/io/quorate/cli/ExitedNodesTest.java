@@ -17,11 +17,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that do nothing, whose answers the test gives. */
-@Timeout(60)
 class ExitedNodesTest {
 
     private static final NodeId ONE = NodeId.of(1);

@@ -9,9 +9,7 @@ import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 class OutOfMemoryExitTest {
 
     /** A process in which one thread fails, and then another runs out of direct memory. */

@@ -8,11 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that talk to servers over another protocol. */
-@Timeout(60)
 class ProtocolOptionTest {
 
     @TempDir Path directory = Path.of("");

@@ -12,11 +12,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The JSON gateway, at the port that also serves gRPC. In base64, YQ== is "a", and MQ== is "1". */
-@Timeout(120)
 class EtcdJsonTest {
 
     private EtcdCluster cluster;

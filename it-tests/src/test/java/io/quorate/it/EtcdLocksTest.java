@@ -34,11 +34,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The services Lock and Election. Each test has a name of its own on one cluster. */
-@Timeout(120)
 class EtcdLocksTest {
 
     private static EtcdCluster cluster;

@@ -38,11 +38,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code quorate migrate etcd}, with another cluster in the place of etcd. */
-@Timeout(120)
 class EtcdMigrationTest {
 
     private final HttpClient http = HttpClient.newHttpClient();

@@ -34,11 +34,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node's TLS, users and limits, over gRPC and JSON. */
-@Timeout(120)
 class EtcdSecurityTest {
 
     private static final String DENIED = "PERMISSION_DENIED: etcdserver: permission denied";

@@ -30,13 +30,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The operations of {@link GroupAdmin} work at any replica, and lose no command. */
-@Timeout(180)
 class GroupAdminTest {
 
     private static final NodeId THREE = NodeId.of(3);

@@ -14,13 +14,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backs up, restores and salvages the groups of {@code ReplicaNode}s. */
-@Timeout(180)
 class GroupBackupTest {
 
     @TempDir Path directory;

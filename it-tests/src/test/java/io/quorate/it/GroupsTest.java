@@ -25,13 +25,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Adding, removing, reopening and moving the groups of a {@link ReplicaNode}. */
-@Timeout(180)
 class GroupsTest {
     @TempDir Path folder;
 

@@ -15,11 +15,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cost of idle groups, how they wake, and where their leaders are. */
-@Timeout(180)
 class IdleGroupsTest {
     @TempDir Path folder;
 

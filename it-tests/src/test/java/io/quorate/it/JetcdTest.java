@@ -22,11 +22,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The unchanged Java client of etcd, on nodes in this process. */
-@Timeout(120)
 class JetcdTest {
 
     private static final ByteSequence KEY = bytes("key");

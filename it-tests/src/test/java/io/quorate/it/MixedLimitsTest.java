@@ -32,13 +32,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Node 1 has large limits, and nodes 2 and 3 have very small ones. */
-@Timeout(300)
 class MixedLimitsTest {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;

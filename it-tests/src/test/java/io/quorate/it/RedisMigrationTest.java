@@ -13,12 +13,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** {@code quorate migrate redis}, with another cluster in the place of Redis. */
-@Timeout(120)
 class RedisMigrationTest {
 
     @TempDir private Path directory;

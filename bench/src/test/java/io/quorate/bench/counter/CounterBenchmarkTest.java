@@ -8,11 +8,9 @@ import io.quorate.cli.local.LocalClusterConfig;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The short form of {@code quorate bench counter}. */
-@Timeout(600)
 class CounterBenchmarkTest {
 
     private static final int ROUNDS = 5;

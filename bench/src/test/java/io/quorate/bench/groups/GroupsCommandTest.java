@@ -16,10 +16,8 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(300)
 class GroupsCommandTest {
     @TempDir private Path folder;
 

@@ -18,9 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class RisingLoadTest {
 
     private final List<Workload> prepared = new ArrayList<>();
@@ -130,7 +128,6 @@ class RisingLoadTest {
     }
 
     @Test
-    @Timeout(20)
     void stepEndsWhenTheClusterFallsBehind() throws InterruptedException {
         Duration stretch = Duration.ofSeconds(60);
         Ramp failing = ramp(1, Duration.ofSeconds(10), List.of(1), List.of(), stretch);

@@ -12,11 +12,9 @@ import io.quorate.runtime.group.Group;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code cluster digest} at an application's admin port. */
-@Timeout(300)
 class ApplicationDigestTest {
 
     @Test

@@ -13,13 +13,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An admin port with the certificates of {@code quorate init}, and tokens of {@code quorate token}.
  */
-@Timeout(300)
 class ApplicationSecurityTest {
 
     @TempDir private Path folder;

@@ -15,11 +15,9 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All commands that judge a cluster agree. */
-@Timeout(60)
 class FullDiskTest {
 
     @TempDir Path directory;

@@ -10,11 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The members of a cluster of {@code quorate up} change without an editor. */
-@Timeout(600)
 class ManagedNodesTest {
 
     @TempDir Path directory;

@@ -24,13 +24,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node that has lost its data comes back under its own number, as a pod with a new volume does.
  */
-@Timeout(300)
 class ReplaceTest {
 
     @TempDir Path directory;

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class ClosedPipeWatcherTest {
 
     @Test
-    @Timeout(30)
     void aWaitingCommandIsInterruptedWhenItsPipeIsClosed() {
         CountDownLatch never = new CountDownLatch(1);
         ClosedPipeWatcher watch = ClosedPipeWatcher.of(() -> false);

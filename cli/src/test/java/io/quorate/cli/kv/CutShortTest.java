@@ -25,10 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Commands that end when a part of their work is done. */
-@Timeout(60)
 class CutShortTest extends StandaloneNode {
 
     private record BreaksAfter(AtomicInteger writes) implements OtherNetwork.Calls {

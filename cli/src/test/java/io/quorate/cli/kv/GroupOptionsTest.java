@@ -13,13 +13,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
 
 /**
  * Runs every subcommand of {@code kv} with the options of the group, and looks for their effect.
  */
-@Timeout(120)
 class GroupOptionsTest extends StandaloneNode {
 
     /** Arguments for each subcommand. {@link ShellTest} covers the shell. */

@@ -19,10 +19,8 @@ import java.util.List;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.DumbTerminal;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
 
-@Timeout(60)
 class ShellTest extends StandaloneNode {
 
     /** The options of the command line. */

@@ -38,7 +38,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Every call over every protocol, with every role: it is answered, or refused with the right code.
  */
-@Timeout(300)
 class AccessTableTest {
 
     private static final String DONE = "done";

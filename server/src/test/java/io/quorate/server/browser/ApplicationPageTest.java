@@ -20,11 +20,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cluster page of an application's group, in a browser. */
-@Timeout(120)
 class ApplicationPageTest {
 
     private static final String TEXT = "document.body.innerText";

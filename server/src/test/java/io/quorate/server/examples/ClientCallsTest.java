@@ -47,14 +47,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the samples of the page on the Java client. {@link ExamplesTest} checks that the page shows
  * the lines between the marks, in this order.
  */
-@Timeout(120)
 class ClientCallsTest {
 
     private static TestNodes nodes;

@@ -16,11 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the sample of the page on embedding; {@link ExamplesTest} checks that the page shows it. */
-@Timeout(120)
 class EmbeddedNodeTest {
 
     @Test

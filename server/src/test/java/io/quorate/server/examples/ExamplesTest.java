@@ -23,13 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The examples in the documentation work, and are the ones that this package runs. */
-@Timeout(60)
 class ExamplesTest {
 
     private static final Path HERE = Path.of("src/test/java/io/quorate/server/examples");

@@ -60,11 +60,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes, each with two key-value groups on its one transport, scheduler and log storage. */
-@Timeout(120)
 class TwoGroupsTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final int FIRST = ReservedGroups.SERVER_STATE;

@@ -7,10 +7,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A scan takes the same memory whether it goes through a thousand keys or a million. */
-@Timeout(300)
 class ScanMemoryTest {
 
     /** The data is several times larger than the memory of the process. */

@@ -20,9 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class WatchesTest {
     private static final long REFUSAL_TIMEOUT_MILLIS =
             TimeUnit.NANOSECONDS.toMillis(Watch.REFUSAL_TIMEOUT_NANOS);

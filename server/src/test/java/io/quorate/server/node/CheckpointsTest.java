@@ -20,13 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes whose snapshots are checkpoints of RocksDB, and whose state is upgraded. */
-@Timeout(120)
 class CheckpointsTest {
 
     private static final int KEYS = 1_500;

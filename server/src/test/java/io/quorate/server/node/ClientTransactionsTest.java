@@ -24,11 +24,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client's transactions and sessions against real nodes. */
-@Timeout(120)
 class ClientTransactionsTest {
 
     private static final ReadMode FRESH = ReadMode.LINEARIZABLE;

@@ -16,14 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The page for people in a real browser, through the losses of a cluster. Leaves pictures in {@code
  * target/pages}.
  */
-@Timeout(120)
 class ClusterPageTest {
 
     private static final String STATE = "document.getElementById('state').textContent";

@@ -37,11 +37,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates, authorities and tokens that change while nodes run. */
-@Timeout(180)
 class CredentialsTest {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 

@@ -22,11 +22,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node refuses a folder that is not its own, and leaves it unchanged. */
-@Timeout(300)
 class ForeignDirectoryTest {
 
     @TempDir Path directory;

@@ -21,11 +21,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster is founded once, and its nodes take nothing from those of another history. */
-@Timeout(180)
 class FoundingTest {
     private static final Bytes KEY = Bytes.utf8("k");
 

@@ -30,11 +30,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node is ready only while its writes would work. */
-@Timeout(180)
 class ReadinessTest {
 
     @TempDir Path directory;

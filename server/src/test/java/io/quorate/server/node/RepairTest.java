@@ -27,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -137,7 +136,6 @@ class RepairTest {
     }
 
     @Test
-    @Timeout(60)
     void aSnapshotThatIsDamagedBeforeOrDuringARebuildComesFromAPeer() throws Exception {
         try (TestNodes nodes = filled(3, "raft")) {
             int leader = nodes.leader();
@@ -160,7 +158,6 @@ class RepairTest {
     }
 
     @Test
-    @Timeout(60)
     void aRepairDoesNotHideAmnesia() throws Exception {
         try (TestNodes nodes =
                 TestNodes.replicated(

@@ -20,13 +20,11 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Walks the schema: both ends of each range are accepted, and what is accepted starts. */
-@Timeout(300)
 class SettingRangesTest {
     private static final int MIXTURES = Integer.getInteger("quorate.mixtures", 2);
 

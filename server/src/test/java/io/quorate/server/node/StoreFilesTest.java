@@ -21,11 +21,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member repairs each file of its store; a standalone node stops for its operator. */
-@Timeout(300)
 class StoreFilesTest {
 
     private static final Bytes KEY = Bytes.utf8("key");

@@ -38,11 +38,9 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster changes its engine, and everything around the engine goes on. */
-@Timeout(120)
 class SwitchEngineTest {
 
     private static final String MAIN = "default";

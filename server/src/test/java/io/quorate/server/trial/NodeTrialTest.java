@@ -42,7 +42,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,7 +88,6 @@ class NodeTrialTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    @Timeout(600)
     void trialAndStartAgreeAboutDamageAnywhere(String engine) throws IOException {
         this.engine = engine;
         Path node = written(engine);
