@@ -16,7 +16,8 @@
 
   <properties>
     <!-- Most of its tests wait for nodes. -->
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
+    <quorate.counter.rounds>2</quorate.counter.rounds>
   </properties>
 
   <dependencies>
@@ -116,6 +117,15 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
+            <quorate.counter.rounds>${quorate.counter.rounds}</quorate.counter.rounds>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- The script in the root of the checkout adds this folder to the jars of cli. -->
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -126,6 +136,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>soak</id>
+      <properties>
+        <quorate.counter.rounds>10</quorate.counter.rounds>
+      </properties>
+    </profile>
     <profile>
       <!-- A build without tests has no test jars. -->
       <id>tests</id>

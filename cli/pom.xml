@@ -16,7 +16,7 @@
 
   <properties>
     <!-- Most of its tests wait for nodes. -->
-    <test.forks>3</test.forks>
+    <test.forks>4</test.forks>
   </properties>
 
   <dependencies>
@@ -142,6 +142,14 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

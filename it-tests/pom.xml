@@ -16,6 +16,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Its tests wait for elections and for processes, and no other module runs beside it. -->
+    <test.forks>5</test.forks>
     <it.excluded>**/*SoakIT.java</it.excluded>
     <quorate.bank.kills>1</quorate.bank.kills>
   </properties>
@@ -204,9 +206,17 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The long tests begin first, so both forks end at about the same time. -->
+          <!-- The long tests begin first, so all forks end at about the same time. -->
           <runOrder>reversealphabetical</runOrder>
           <excludes>
             <exclude>${it.excluded}</exclude>

@@ -17,6 +17,7 @@
   <properties>
     <!-- Most of its tests wait for elections. -->
     <test.forks>4</test.forks>
+    <quorate.server.worlds>30</quorate.server.worlds>
   </properties>
 
   <dependencies>
@@ -197,6 +198,15 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
+            <quorate.server.worlds>${quorate.server.worlds}</quorate.server.worlds>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
@@ -226,6 +236,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>soak</id>
+      <properties>
+        <quorate.server.worlds>1000</quorate.server.worlds>
+      </properties>
+    </profile>
     <profile>
       <id>static-checks</id>
       <activation>
