@@ -17,6 +17,7 @@ import io.quorate.server.config.Version;
 import io.quorate.server.log.Logging;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -121,18 +122,29 @@ public final class Main extends BaseCommand implements Subcommands.Group {
                 return one.execute(marked);
             }
         }
-        // Help, and suggestions after a typing error, need the complete tree of commands.
-        CommandLine all = withAll(out, err);
+        // Help, and suggestions after a typing error, need all commands below the first word.
+        CommandLine all = withAllBelow(words.subList(0, Math.min(1, words.size())), out, err);
         return all.execute(OptionLikeKeys.marked(all, args));
     }
 
     /** Builds the complete tree of commands, including each {@link Subcommand} of a plugin. */
     static CommandLine withAll(PrintWriter out, PrintWriter err) {
+        return withAllBelow(List.of(), out, err);
+    }
+
+    /**
+     * As {@link #withAll}, but leaves out the built-in commands if {@code first} names another one.
+     */
+    private static CommandLine withAllBelow(List<String> first, PrintWriter out, PrintWriter err) {
         CommandLine all = new CommandLine(new Main());
-        Subcommands.addAll(all);
+        List<CommandLine> plugins = new ArrayList<>();
         for (Subcommand plugin : ServiceLoader.load(Subcommand.class)) {
-            all.addSubcommand(plugin.command());
+            plugins.add(new CommandLine(plugin.command()));
         }
+        if (plugins.stream().noneMatch(plugin -> first.contains(plugin.getCommandName()))) {
+            Subcommands.addNamed(all, first);
+        }
+        plugins.forEach(all::addSubcommand);
         Map<String, String> codes = new LinkedHashMap<>();
         for (int code = 0; code < ExitCode.MEANINGS.size(); code++) {
             codes.put(Integer.toString(code), ExitCode.MEANINGS.get(code));
