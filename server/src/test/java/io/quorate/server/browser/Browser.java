@@ -1,6 +1,7 @@
 package io.quorate.server.browser;
 
 import io.quorate.server.JsonText;
+import io.quorate.server.node.TestNodes;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -26,7 +27,7 @@ public final class Browser implements AutoCloseable {
 
     private static final List<String> NAMES =
             List.of("chromium", "chromium-browser", "google-chrome", "chrome");
-    private static final long START_SECONDS = 30;
+    private static final long START_SECONDS = TestNodes.PATIENCE.toSeconds();
 
     private final Process process;
     private final Path folder;

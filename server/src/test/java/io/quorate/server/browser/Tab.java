@@ -2,6 +2,7 @@ package io.quorate.server.browser;
 
 import io.quorate.admin.json.Json;
 import io.quorate.server.JsonText;
+import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** A page in a browser. */
 public final class Tab implements AutoCloseable {
 
-    private static final long ANSWER_SECONDS = 20;
+    private static final long ANSWER_SECONDS = TestNodes.PATIENCE.toSeconds();
 
     /** Reports of what goes wrong in the page. */
     private static final Set<String> PROBLEMS = Set.of("Runtime.exceptionThrown", "Log.entryAdded");

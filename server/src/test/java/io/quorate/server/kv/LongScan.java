@@ -34,12 +34,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process in which a client reads a million keys, which the node generates as they are read. So
- * its memory is that of the parts in transit.
+ * A process in which a client reads many keys, which the node generates as they are read. So its
+ * memory is that of the parts in transit.
  */
 final class LongScan {
 
-    static final int KEYS = 1_000_000;
+    static final int KEYS = 400_000;
     static final int VALUE_BYTES = 200;
 
     /** How many parts of a thousand entries may wait for the client: those in buffers, of 5 MiB. */

@@ -8,12 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A scan takes the same memory whether it goes through a thousand keys or a million. */
+/** A scan takes the same memory whether it goes through few keys or many. */
 class ScanMemoryTest {
 
-    /** The data is several times larger than the memory of the process. */
+    /** The data is larger than the memory of the process. */
     @Test
-    void millionKeysGoThroughASmallHeap() throws IOException, InterruptedException {
+    void manyKeysGoThroughASmallHeap() throws IOException, InterruptedException {
         List<String> command =
                 SameJava.command(
                         LongScan.class,

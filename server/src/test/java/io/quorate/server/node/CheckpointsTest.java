@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
+import io.quorate.kv.KvEntry;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.RangeQuery;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.client.KvScan;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Nodes whose snapshots are checkpoints of RocksDB, and whose state is upgraded. */
 class CheckpointsTest {
 
-    private static final int KEYS = 1_500;
+    /** More than the positions after which the state is upgraded. */
+    private static final int KEYS = 1_100;
 
     @TempDir Path directory;
 
@@ -43,14 +46,13 @@ class CheckpointsTest {
                                 "consensus.raft.kept_entries=0",
                                 "consensus.paxos.kept_slots=0",
                                 "server.admin=local",
-                                "storage.wal.scrub_share=1",
-                                "storage.wal.segment_bytes=16MiB"));
+                                "storage.wal.scrub_share=1"));
         all.addAll(List.of(sets));
-        return TestNodes.replicated(directory, count, all.toArray(String[]::new));
+        return TestNodes.ledByFirst(directory, count, all.toArray(String[]::new));
     }
 
     private static KvClientConfig at(TestNodes nodes, int id) {
-        return KvClientConfig.of(List.of(nodes.address(id)));
+        return TestNodes.patient(List.of(nodes.address(id)));
     }
 
     private static Bytes key(int number) {
@@ -101,25 +103,26 @@ class CheckpointsTest {
 
     private static void assertHas(TestNodes nodes, int id, String value) {
         KvClientConfig alone =
-                new KvClientConfig(List.of(nodes.address(id)), Duration.ofSeconds(30), false);
+                new KvClientConfig(List.of(nodes.address(id)), TestNodes.PATIENCE, false);
         TestNodes.await(() -> nodes.leader() > 0);
         long decided = nodes.node(nodes.leader()).engineStatus().orElseThrow().decided();
         TestNodes.await(
                 () ->
                         nodes.node(id).engineStatus().orElseThrow().applied()
                                 >= Math.max(decided, KEYS));
-        try (KvClient client = KvClient.create(alone)) {
-            assertThat(
-                            IntStream.range(0, KEYS)
-                                    .mapToObj(
-                                            key ->
-                                                    client.get(
-                                                            "default",
-                                                            key(key),
-                                                            ReadMode.LINEARIZABLE))
-                                    .toList())
-                    .map(CompletableFuture::join)
-                    .containsOnly(Optional.of(Bytes.utf8(value)));
+        RangeQuery all =
+                new RangeQuery(
+                        "default",
+                        Bytes.utf8("key"),
+                        Optional.of(Bytes.utf8("l")),
+                        2 * KEYS,
+                        false,
+                        false);
+        try (KvClient client = KvClient.create(alone);
+                KvScan scan = client.scan(all, ReadMode.LINEARIZABLE)) {
+            List<KvEntry> entries = new ArrayList<>();
+            scan.forEach(entries::add);
+            assertThat(entries).hasSize(KEYS).map(KvEntry::value).containsOnly(Bytes.utf8(value));
         }
     }
 

@@ -15,7 +15,6 @@ import io.quorate.kv.client.KvTransaction;
 import io.quorate.kv.v1.WriteRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -308,7 +307,7 @@ class ClientTransactionsTest {
     }
 
     private static KvClient client(List<String> addresses) {
-        return KvClient.create(new KvClientConfig(addresses, Duration.ofSeconds(20), true));
+        return KvClient.create(new KvClientConfig(addresses, TestNodes.PATIENCE, true));
     }
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {

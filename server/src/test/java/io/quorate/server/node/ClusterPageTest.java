@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.api.Bytes;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
 import io.quorate.server.browser.Browser;
 import io.quorate.server.browser.Tab;
 import java.io.IOException;
@@ -115,7 +114,7 @@ class ClusterPageTest {
                                 "server.admin=local");
                 Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
                 Tab page = browser.open("http://" + nodes.node(1).httpAddress().orElseThrow());
-                KvAdmin admin = KvAdmin.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+                KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
             String name = "document.getElementById('name').textContent";
             page.await(name + ".includes('on paxos, generation 0')");
 
@@ -131,7 +130,7 @@ class ClusterPageTest {
 
     private static void write(TestNodes nodes) {
         List<String> addresses = List.of(nodes.address(1), nodes.address(2), nodes.address(3));
-        try (KvClient client = KvClient.create(KvClientConfig.of(addresses))) {
+        try (KvClient client = KvClient.create(TestNodes.patient(addresses))) {
             for (int i = 0; i < 100; i++) {
                 client.put("default", Bytes.utf8("k" + i), Bytes.utf8("v")).join();
             }

@@ -6,7 +6,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.health.Concern;
 import io.quorate.server.status.ConcernKind;
 import java.io.IOException;
@@ -33,7 +32,7 @@ class ConcernsTest {
     @Test
     void concernAppearsEverywhereAndTheNodeStaysReady() throws IOException {
         try (TestNodes nodes =
-                        TestNodes.replicated(
+                        TestNodes.ledByFirst(
                                 directory,
                                 4,
                                 HTTP,
@@ -41,7 +40,7 @@ class ConcernsTest {
                                 "kv.digest_interval=5");
                 KvClient client =
                         KvClient.create(
-                                KvClientConfig.of(List.of(nodes.address(1, "thrift")))
+                                TestNodes.patient(List.of(nodes.address(1, "thrift")))
                                         .over("thrift"))) {
             Node node = nodes.node(1);
             assertThat(get(node, "/metrics").body()).contains("{kind=\"states-differ\"} 0.0");
@@ -76,7 +75,7 @@ class ConcernsTest {
         try (TestNodes nodes =
                         TestNodes.replicated(
                                 directory, 4, HTTP, "consensus.engine=raft", "server.admin=local");
-                KvAdmin admin = KvAdmin.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+                KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
             int removed = nodes.follower();
             Node other = nodes.node(removed % 4 + 1);
             String label = "peer=\"" + removed + "\"";

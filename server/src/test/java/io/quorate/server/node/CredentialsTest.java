@@ -67,7 +67,7 @@ class CredentialsTest {
                         "server.tls_certificate=" + file("node.crt"),
                         "server.tls_key=" + file("node.key"),
                         "server.tls_trust=" + file("ca.crt")));
-        return TestNodes.replicated(directory, count, sets.toArray(String[]::new));
+        return TestNodes.ledByFirst(directory, count, sets.toArray(String[]::new));
     }
 
     private KvConnection connect(String address, String protocol, KvTls tls) {

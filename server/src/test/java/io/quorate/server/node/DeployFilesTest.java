@@ -96,7 +96,7 @@ class DeployFilesTest {
         named.addAll(metricsIn(tables(Path.of("../docs/OBSERVATION.md"))));
         assertThat(named).hasSizeGreaterThan(20);
         try (TestNodes nodes =
-                TestNodes.replicated(
+                TestNodes.ledByFirst(
                         directory, 3, "http.listen=localhost:0", "consensus.engine=raft")) {
             URI metrics =
                     URI.create(

@@ -100,7 +100,7 @@ class DivergenceTest {
         assertThat(why.position() % 20).isZero();
         assertThat(why.own()).isNotEqualTo(why.majority());
         KvClientConfig alone =
-                new KvClientConfig(List.of(nodes.address(erring)), Duration.ofSeconds(20), false);
+                new KvClientConfig(List.of(nodes.address(erring)), TestNodes.PATIENCE, false);
         try (KvClient client = KvClient.create(alone)) {
             ReadMode any = new ReadMode.Stale(Duration.ofDays(1));
             assertThatThrownBy(() -> client.get(MAIN, Bytes.utf8("victim"), any).join())
@@ -135,7 +135,7 @@ class DivergenceTest {
 
     private static StatusReply status(TestNodes nodes, int id) {
         KvClientConfig alone =
-                new KvClientConfig(List.of(nodes.address(id)), Duration.ofSeconds(20), false);
+                new KvClientConfig(List.of(nodes.address(id)), TestNodes.PATIENCE, false);
         try (KvClient client = KvClient.create(alone)) {
             return client.status(true).join();
         }

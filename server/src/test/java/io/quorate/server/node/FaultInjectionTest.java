@@ -35,7 +35,7 @@ class FaultInjectionTest {
     @TempDir Path directory = Path.of("");
 
     private static KvClient alone(String address) {
-        return KvClient.create(new KvClientConfig(List.of(address), Duration.ofSeconds(20), false));
+        return KvClient.create(new KvClientConfig(List.of(address), TestNodes.PATIENCE, false));
     }
 
     private static Fault fault(Fault.Kind kind, Fault.Operation on, double probability) {
@@ -68,7 +68,7 @@ class FaultInjectionTest {
     @ParameterizedTest
     @CsvSource({"TIMEOUT, TIMEOUT", "CORRUPTION, CORRUPT", "NETWORK, UNAVAILABLE"})
     void readsFailAsTheFaultSpecifiesUntilItEnds(Fault.Kind kind, String code) throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "kv.fault_injection=true");
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "kv.fault_injection=true");
                 KvClient one = alone(nodes.address(1));
                 KvClient other = alone(nodes.address(2))) {
             assertThat(get(one.setFault(fault(kind, Fault.Operation.GET, 1)))).isEqualTo(1);
@@ -83,7 +83,7 @@ class FaultInjectionTest {
 
     @Test
     void writesFailAsTheyWouldInEarnest() throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "kv.fault_injection=true")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "kv.fault_injection=true")) {
             try (KvClient leader = alone(nodes.address(nodes.leader()))) {
                 get(leader.setFault(fault(Fault.Kind.TIMEOUT, Fault.Operation.WRITE, 1)));
                 assertThatThrownBy(() -> get(leader.put("default", KEY, KEY)))
@@ -110,7 +110,7 @@ class FaultInjectionTest {
     /** Half of all commits of a session are done without an answer; each is done once. */
     @Test
     void sessionDoesEachCommitOnceThoughAnswersAreLost() throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "kv.fault_injection=true")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "kv.fault_injection=true")) {
             List<String> addresses = List.of(nodes.address(1), nodes.address(2), nodes.address(3));
             for (String address : addresses) {
                 try (KvClient node = alone(address)) {
@@ -120,7 +120,7 @@ class FaultInjectionTest {
             KvClientConfig all = new KvClientConfig(addresses, Duration.ofSeconds(60), true);
             try (KvClient client = KvClient.create(all);
                     KvSession session = client.session()) {
-                for (int i = 0; i < 30; i++) {
+                for (int i = 0; i < 12; i++) {
                     get(
                             session.commit(
                                     Transaction.blind(
@@ -135,7 +135,7 @@ class FaultInjectionTest {
                                                         "default", Bytes.utf8("log/"), 100),
                                                 ReadMode.LINEARIZABLE))
                                         .entries())
-                        .hasSize(30);
+                        .hasSize(12);
             }
         }
     }

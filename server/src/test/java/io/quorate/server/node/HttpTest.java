@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.JsonText;
 import java.io.IOException;
@@ -32,8 +31,8 @@ class HttpTest {
 
     @Test
     void metricsStatusAndClientReportTheSameFigures() throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0");
-                KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0");
+                KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             long version = 0;
             for (int i = 0; i < 20; i++) {
                 version = client.put("default", Bytes.utf8("k" + i), Bytes.utf8("v")).join();
@@ -77,11 +76,11 @@ class HttpTest {
 
     @Test
     void forwardedWriteIsCountedOnceAndNeverAsRefused() throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
             int follower = nodes.follower();
             try (KvClient client =
                     KvClient.create(
-                            KvClientConfig.of(List.of(nodes.address(follower, "thrift")))
+                            TestNodes.patient(List.of(nodes.address(follower, "thrift")))
                                     .over("thrift"))) {
                 for (int i = 0; i < 20; i++) {
                     client.now().put("default", Bytes.utf8("k"), Bytes.utf8("v"));
@@ -103,18 +102,21 @@ class HttpTest {
     }
 
     private static StatusReply askedByClient(String address) {
-        try (KvClient one = KvClient.create(KvClientConfig.of(List.of(address)).onlyAt(address))) {
+        try (KvClient one = KvClient.create(TestNodes.patient(List.of(address)).onlyAt(address))) {
             return one.status(false).join();
         }
     }
 
     @Test
     void nodeShowsAllMembersAlsoThoseThatDoNotAnswer() throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
             Node asked = nodes.node(nodes.leader());
-            assertThat(nodesOf(get(asked, "/cluster")))
-                    .hasSize(3)
-                    .allSatisfy(node -> assertThat(node).containsEntry("health", "running"));
+            TestNodes.await(
+                    () ->
+                            nodesOf(get(asked, "/cluster")).stream()
+                                            .filter(node -> "running".equals(node.get("health")))
+                                            .count()
+                                    == 3);
             int other = nodes.leader() % 3 + 1;
             nodes.stop(other);
             TestNodes.await(() -> verdict(asked).get("state").equals("degraded"));
@@ -143,7 +145,7 @@ class HttpTest {
 
     @Test
     void everyNodeReportsThePastOfAll() throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
             Node asked = nodes.node(nodes.follower());
             TestNodes.await(
                     () ->
@@ -162,7 +164,8 @@ class HttpTest {
     void nodeIsNotReadyWithoutALeaderAndAliveAllTheSame() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0")) {
             int last = nodes.leader() % 3 + 1;
-            assertThat(ask(nodes.node(last), "GET", "/health/ready").statusCode()).isEqualTo(200);
+            TestNodes.await(
+                    () -> ask(nodes.node(last), "GET", "/health/ready").statusCode() == 200);
             for (int id = 1; id <= 3; id++) {
                 if (id != last) {
                     nodes.stop(id);
@@ -194,7 +197,7 @@ class HttpTest {
 
     @Test
     void historyAndEventsContinueWhereTheyAreAskedTo() throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
             Node node = nodes.node(nodes.leader());
             TestNodes.await(() -> column(get(node, "/history"), "atMillis").size() >= 2);
             List<Object> times = column(get(node, "/history"), "atMillis");

@@ -59,7 +59,7 @@ class NamedMethodsTest {
     @CsvSource({"raft, memory, memory", "paxos, wal, rocksdb"})
     void everyMethodAnswers(String engine, String storage, String store) throws Exception {
         try (TestNodes nodes =
-                TestNodes.replicated(
+                TestNodes.ledByFirst(
                         directory,
                         3,
                         "consensus.engine=" + engine,

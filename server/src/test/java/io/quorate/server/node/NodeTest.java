@@ -155,9 +155,9 @@ class NodeTest {
 
     @Test
     void clientOfAFollowerIsSentToTheLeaderAndAllReplicasAgree() throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "server.routing=redirect")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "server.routing=redirect")) {
             int follower = nodes.follower();
-            KvClientConfig config = KvClientConfig.of(List.of(nodes.address(follower)));
+            KvClientConfig config = TestNodes.patient(List.of(nodes.address(follower)));
             try (KvClient alone = KvClient.create(config.onlyAt(nodes.address(follower)));
                     KvClient client = KvClient.create(config)) {
                 assertThat(failureOf(alone.put("default", Bytes.utf8("k"), Bytes.EMPTY)))
@@ -324,7 +324,7 @@ class NodeTest {
     }
 
     private static KvClient client(String address) {
-        return KvClient.create(new KvClientConfig(List.of(address), Duration.ofSeconds(20), true));
+        return KvClient.create(new KvClientConfig(List.of(address), TestNodes.PATIENCE, true));
     }
 
     private static long put(KvClient client, String key, String value) throws Exception {

@@ -12,7 +12,6 @@ import io.quorate.api.ReadMode;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
@@ -74,7 +73,7 @@ class ProgramsTest {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory");
                 KvClient client =
                         KvClient.create(
-                                KvClientConfig.of(List.of(nodes.address(1, protocol)))
+                                TestNodes.patient(List.of(nodes.address(1, protocol)))
                                         .over(protocol))) {
             client.now().put("default", KEY, KEY, Duration.ofHours(1));
             assertThat(client.now().timeToLive("default", KEY, ReadMode.LINEARIZABLE).orElseThrow())
@@ -143,7 +142,7 @@ class ProgramsTest {
                                                 "server.admin=local"));
                 KvClient client =
                         KvClient.create(
-                                KvClientConfig.of(
+                                TestNodes.patient(
                                         List.of(
                                                 nodes.address(1),
                                                 nodes.address(2),
@@ -188,7 +187,7 @@ class ProgramsTest {
                                 () ->
                                         TestNodes.replicated(
                                                 directory, 1, "kv.allow_downgrade=true"));
-                KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+                KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             assertThat(errorOf(client, heavy)).isEmpty();
         }
         try (TestNodes nodes =
@@ -198,7 +197,7 @@ class ProgramsTest {
                                         TestNodes.standalone(
                                                 Files.createDirectory(directory.resolve("limited")),
                                                 "memory"));
-                KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+                KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             assertThat(errorOf(client, heavy)).startsWith("the call needs too much work");
             assertThat(errorOf(client, ProgramCall.of("limited-call")))
                     .startsWith("there is no program 'limited-call', only count, ttl;");
@@ -213,7 +212,7 @@ class ProgramsTest {
                         new LosingRelay(nodes.address(1), WriteRequest::hasProgramCall);
                 KvClient client =
                         KvClient.create(
-                                KvClientConfig.of(List.of(relay.address(), nodes.address(1))))) {
+                                TestNodes.patient(List.of(relay.address(), nodes.address(1))))) {
             CompletableFuture<?> call = client.call(ProgramCall.of("count", "0", "heavy"));
             await(relay.lost::isDone);
             relay.die();
@@ -228,7 +227,7 @@ class ProgramsTest {
     private static void addStoppedNode(TestNodes nodes) throws IOException {
         try (KvAdmin admin =
                 KvAdmin.create(
-                        KvClientConfig.of(
+                        TestNodes.patient(
                                 List.of(nodes.address(1), nodes.address(2), nodes.address(3))))) {
             admin.add(
                     new Member(
@@ -250,7 +249,7 @@ class ProgramsTest {
     }
 
     private static StatusReply status(TestNodes nodes, int id) {
-        try (KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(id))))) {
+        try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(id))))) {
             return client.status(true).join();
         }
     }

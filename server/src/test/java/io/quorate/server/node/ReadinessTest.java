@@ -8,7 +8,6 @@ import io.quorate.admin.wire.Role;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.kv.client.KvAdmin;
-import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -143,7 +142,7 @@ class ReadinessTest {
         int leader = nodes.leader();
         if (leader != 0 && leader != node) {
             try (KvAdmin admin =
-                    KvAdmin.create(KvClientConfig.of(List.of(nodes.address(leader))))) {
+                    KvAdmin.create(TestNodes.patient(List.of(nodes.address(leader))))) {
                 admin.transferLeadership(Optional.of(NodeId.of(node)));
             } catch (RuntimeException notYet) {
                 return false;

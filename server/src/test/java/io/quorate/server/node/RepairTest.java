@@ -142,7 +142,7 @@ class RepairTest {
             // With one peer, both repairs fetch the same snapshot.
             nodes.stop(nodes.follower());
             int id = nodes.follower();
-            try (KvAdmin admin = KvAdmin.create(KvClientConfig.of(List.of(nodes.address(id))))) {
+            try (KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(id))))) {
                 admin.snapshotAt(nodes.address(id));
             }
             nodes.stop(id);
@@ -165,7 +165,6 @@ class RepairTest {
                         3,
                         "consensus.engine=raft",
                         "consensus.storage=wal",
-                        "storage.wal.segment_bytes=16MiB",
                         "consensus.raft.heartbeat_interval=40ms",
                         "consensus.raft.election_timeout_min=200ms",
                         "consensus.raft.election_timeout_max=400ms")) {
@@ -207,8 +206,7 @@ class RepairTest {
                         "consensus.storage=wal",
                         "kv.store=rocksdb",
                         "server.admin=local",
-                        "storage.wal.scrub_share=1",
-                        "storage.wal.segment_bytes=16MiB");
+                        "storage.wal.scrub_share=1");
         try (KvClient client = client(nodes.node(nodes.leader()))) {
             for (int key = 0; key < KEYS; key++) {
                 client.put("default", Bytes.utf8("key " + key), value(key)).join();
@@ -233,7 +231,7 @@ class RepairTest {
                             URI.create("http://" + address + "/health/" + name)
                                     .toURL()
                                     .openConnection();
-            connection.setReadTimeout(10_000);
+            connection.setReadTimeout((int) TestNodes.PATIENCE.toMillis());
             int status = connection.getResponseCode();
             connection.disconnect();
             return status;
@@ -243,7 +241,7 @@ class RepairTest {
     }
 
     private static KvClient client(Node node) {
-        return KvClient.create(KvClientConfig.of(List.of(node.clientAddress())));
+        return KvClient.create(TestNodes.patient(List.of(node.clientAddress())));
     }
 
     private static Bytes value(int key) {

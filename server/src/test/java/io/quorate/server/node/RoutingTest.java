@@ -45,7 +45,7 @@ class RoutingTest {
     @ParameterizedTest
     @ValueSource(strings = {"grpc", "thrift"})
     void anyNodeTakesAnyCall(String protocol) throws IOException {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3)) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3)) {
             int leader = nodes.leader();
             for (int node = 1; node <= 3; node++) {
                 try (KvClient client = at(nodes, node, protocol, Optional.empty())) {
@@ -62,7 +62,7 @@ class RoutingTest {
     /** Nodes ask each other over gRPC. */
     @Test
     void forwardedCallIsNotForwardedAgain() throws IOException {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "server.routing=forward")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "server.routing=forward")) {
             KvClientConfig follower =
                     new KvClientConfig(
                             List.of(nodes.address(nodes.follower(), "grpc")),
@@ -84,7 +84,7 @@ class RoutingTest {
     @ParameterizedTest
     @ValueSource(strings = {"grpc", "thrift"})
     void nodesThatDoNotForwardNameTheLeader(String protocol) throws IOException {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "server.routing=redirect")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "server.routing=redirect")) {
             int follower = nodes.leader() % 3 + 1;
             try (KvClient client = at(nodes, follower, protocol, Optional.empty())) {
                 assertRefusedAsNotLeading(client);
@@ -100,7 +100,7 @@ class RoutingTest {
                 UsersText.line(writer.secret(), Role.WRITE, Optional.empty()) + "\n");
         Files.writeString(directory.resolve("node.token"), TokenText.make("n"));
         try (TestNodes nodes =
-                TestNodes.replicated(
+                TestNodes.ledByFirst(
                         directory,
                         3,
                         "server.users=" + directory.resolve("users"),
@@ -144,7 +144,7 @@ class RoutingTest {
                         UsersText.line(writer.secret(), Role.WRITE, Optional.empty()),
                         UsersText.line(node.secret(), Role.NODE, Optional.empty())));
         try (TestNodes nodes =
-                TestNodes.replicated(
+                TestNodes.ledByFirst(
                         directory,
                         3,
                         "server.users=" + directory.resolve("users"),

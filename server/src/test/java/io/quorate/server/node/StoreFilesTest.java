@@ -11,7 +11,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -69,7 +68,7 @@ class StoreFilesTest {
     }
 
     private static KvClient client(Node node) {
-        return KvClient.create(KvClientConfig.of(List.of(node.clientAddress())));
+        return KvClient.create(TestNodes.patient(List.of(node.clientAddress())));
     }
 
     private static void put(Node node, String value) {
@@ -93,7 +92,6 @@ class StoreFilesTest {
                 "consensus.storage=wal",
                 "kv.store=rocksdb",
                 "server.admin=local",
-                "storage.wal.segment_bytes=16MiB",
                 "consensus.raft.heartbeat_interval=40ms",
                 "consensus.raft.election_timeout_min=200ms",
                 "consensus.raft.election_timeout_max=400ms");

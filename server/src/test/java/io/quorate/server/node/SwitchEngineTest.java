@@ -45,9 +45,7 @@ class SwitchEngineTest {
 
     private static final String MAIN = "default";
     private static final Bytes KEY = Bytes.utf8("key");
-    private static final String[] ON_DISK = {
-        "consensus.storage=wal", "kv.store=rocksdb", "storage.wal.segment_bytes=8MiB"
-    };
+    private static final String[] ON_DISK = {"consensus.storage=wal", "kv.store=rocksdb"};
 
     @TempDir Path directory;
 
@@ -338,7 +336,7 @@ class SwitchEngineTest {
     }
 
     private StatusReply status(int id, boolean digest) {
-        try (KvClient one = KvClient.create(KvClientConfig.of(List.of(nodes.address(id))))) {
+        try (KvClient one = KvClient.create(TestNodes.patient(List.of(nodes.address(id))))) {
             return one.status(digest).join();
         }
     }

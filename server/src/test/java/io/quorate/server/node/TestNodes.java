@@ -3,6 +3,7 @@ package io.quorate.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
+import io.quorate.kv.client.KvClientConfig;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
@@ -10,23 +11,37 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Nodes in this process, each as a server would start it. */
 public final class TestNodes implements AutoCloseable {
 
-    private static final long DEADLINE_SECONDS = 90;
+    /** How long a test waits for what must happen. It outlasts the pauses of a busy machine. */
+    public static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    /** Lines of a config for a log whose files are quick to fill with zeros, and to scan. */
+    public static final String SMALL_SEGMENTS = "[storage.wal]\nsegment_bytes = \"1MiB\"\n";
+
+    /** Election timeouts that outlast a pause of the leader. */
+    private static final List<String> LATE_ELECTIONS =
+            List.of(
+                    "consensus.mock.election_timeout_min=10s",
+                    "consensus.mock.election_timeout_max=12s",
+                    "consensus.raft.election_timeout_min=10s",
+                    "consensus.raft.election_timeout_max=12s",
+                    "consensus.paxos.election_timeout=10s");
 
     private final Path file;
     private final String[] sets;
     private final TreeMap<Integer, Node> running = new TreeMap<>();
+    private boolean isLedByFirst;
 
     private TestNodes(Path file, String... sets) {
         this.file = file;
@@ -79,12 +94,26 @@ public final class TestNodes implements AutoCloseable {
     /** A cluster of {@code count} nodes, of which one leads. */
     public static TestNodes replicated(Path directory, int count, String... sets)
             throws IOException {
+        return configured(directory, count, sets).startAll(count);
+    }
+
+    /**
+     * A cluster whose leader stays, even if its threads pause: all nodes but the first have long
+     * election timeouts.
+     */
+    public static TestNodes ledByFirst(Path directory, int count, String... sets)
+            throws IOException {
         TestNodes nodes = configured(directory, count, sets);
+        nodes.isLedByFirst = true;
+        return nodes.startAll(count);
+    }
+
+    private TestNodes startAll(int count) {
         for (int id = 1; id <= count; id++) {
-            nodes.start(id);
+            start(id);
         }
-        await(() -> nodes.leader() > 0);
-        return nodes;
+        await(() -> leader() > 0);
+        return this;
     }
 
     /** A cluster of {@code count} nodes, of which none runs yet. */
@@ -99,16 +128,23 @@ public final class TestNodes implements AutoCloseable {
         }
         // Long enough that a busy machine does not change the leader by itself.
         toml.append("[consensus]\nengine = \"mock\"\ntransport = \"inmemory\"\n")
-                .append("storage = \"memory\"\n[kv]\nstore = \"memory\"\n")
+                .append("storage = \"memory\"\nproposal_timeout = \"1m\"\n")
+                .append("[kv]\nstore = \"memory\"\n" + SMALL_SEGMENTS)
                 .append("[consensus.mock]\nelection_timeout_min = \"1s\"\n")
                 .append("election_timeout_max = \"1500ms\"\n")
-                .append("[consensus.raft]\nelection_timeout_min = \"1s\"\n")
+                .append("[consensus.raft]\ndisk_stall_timeout = \"1m\"\n")
+                .append("election_timeout_min = \"1s\"\n")
                 .append("election_timeout_max = \"1500ms\"\n")
                 .append("[consensus.paxos]\nelection_timeout = \"1s\"\n")
                 .append("[server]\ndata_dir = \"" + directory.resolve("data") + "\"\n");
         Path file = directory.resolve("replicated.toml");
         java.nio.file.Files.writeString(file, toml);
         return new TestNodes(file, sets);
+    }
+
+    /** The config of a client that follows the leader, with {@link #PATIENCE}. */
+    public static KvClientConfig patient(List<String> addresses) {
+        return new KvClientConfig(addresses, PATIENCE, true);
     }
 
     static int freePort() throws IOException {
@@ -124,7 +160,8 @@ public final class TestNodes implements AutoCloseable {
 
     /** The config of a node. */
     NodeConfig config(int id, String... moreSets) {
-        List<String> all = new ArrayList<>(List.of(sets));
+        List<String> all = new ArrayList<>(isLedByFirst && id > 1 ? LATE_ELECTIONS : List.of());
+        all.addAll(List.of(sets));
         all.addAll(List.of(moreSets));
         Config config = new ConfigReader().read(file, Map.of(), all);
         assertThat(config.mistakes()).isEmpty();
@@ -214,7 +251,7 @@ public final class TestNodes implements AutoCloseable {
 
     /** Waits for a condition, and fails if it does not come. */
     public static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_SECONDS);
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("waited in vain").isLessThan(deadline);
             pause();

@@ -77,7 +77,7 @@ class ThriftClientTest {
     void refusalsSayTheSameAsOverGrpc() throws Exception {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory");
                 KvClient thrift = client(List.of(nodes.address(1, "thrift")));
-                KvClient grpc = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+                KvClient grpc = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             for (KvClient client : List.of(thrift, grpc)) {
                 assertRefused(client.put(MAIN, Bytes.EMPTY, KEY), "INVALID_KEY");
                 assertRefused(client.put("nosuch", KEY, KEY), "INVALID_CF");

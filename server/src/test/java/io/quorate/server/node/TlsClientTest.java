@@ -154,7 +154,7 @@ class TlsClientTest {
     @Test
     void nodeAsksTheOthersAsTheirClientOverTls() throws Exception {
         try (TestNodes nodes =
-                TestNodes.replicated(
+                TestNodes.ledByFirst(
                         directory,
                         3,
                         "http.listen=localhost:0",
@@ -170,7 +170,7 @@ class TlsClientTest {
     @Test
     void pagesAreServedOverHttpsAlone() throws Exception {
         try (TestNodes nodes =
-                TestNodes.replicated(
+                TestNodes.ledByFirst(
                         directory,
                         3,
                         "http.listen=localhost:0",

@@ -15,7 +15,6 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -143,7 +142,7 @@ class TransactionsTest {
     }
 
     private static KvClient client(List<String> addresses) {
-        return KvClient.create(new KvClientConfig(addresses, Duration.ofSeconds(20), true));
+        return KvClient.create(new KvClientConfig(addresses, TestNodes.PATIENCE, true));
     }
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {

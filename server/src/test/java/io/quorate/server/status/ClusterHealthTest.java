@@ -131,7 +131,7 @@ class ClusterHealthTest {
     @ParameterizedTest
     @ValueSource(strings = {"mock", "raft", "paxos"})
     void memberThatEndsIsSeenToBeDownByTheLeaderOfEveryEngine(String engine) throws IOException {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=" + engine)) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "consensus.engine=" + engine)) {
             TestNodes.await(() -> nodes.leader() != 0);
             List<String> addresses = List.of(nodes.address(1), nodes.address(2), nodes.address(3));
             try (KvClient client =

@@ -35,9 +35,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -55,6 +55,7 @@ class NodeTrialTest {
     private static final Pattern NEVER_READ = Pattern.compile("LOG.*|LOCK|IDENTITY|OPTIONS.*");
 
     private static final int RECORDS_MAX = 1 << 16;
+    private static final String SEGMENT_BYTES = "256KiB";
 
     private final StorageProvider storages = Providers.storages().named("wal");
 
@@ -67,11 +68,11 @@ class NodeTrialTest {
                         1,
                         "consensus.engine=" + engine,
                         "consensus.storage=wal",
-                        "storage.wal.segment_bytes=8MiB",
+                        "storage.wal.segment_bytes=" + SEGMENT_BYTES,
                         "kv.store=rocksdb",
                         "server.admin=local")) {
             KvClientConfig config =
-                    new KvClientConfig(List.of(nodes.address(1)), Duration.ofSeconds(20), false);
+                    new KvClientConfig(List.of(nodes.address(1)), TestNodes.PATIENCE, false);
             try (KvClient client = KvClient.create(config);
                     KvAdmin admin = KvAdmin.create(config)) {
                 for (int i = 0; i < 40; i++) {
@@ -195,7 +196,7 @@ class NodeTrialTest {
                                     NodeId.of(1),
                                     engine,
                                     node.resolve("consensus"),
-                                    Settings.defaults(storages));
+                                    Settings.of(storages, Map.of("segment_bytes", SEGMENT_BYTES)));
                     EngineProvider engines = Providers.engines().named(engine);
                     try (Storage storage = storages.open(place);
                             KvStore store =
