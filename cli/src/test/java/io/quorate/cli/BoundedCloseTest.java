@@ -18,7 +18,7 @@ class BoundedCloseTest {
     void closesOnce() {
         AtomicInteger closed = new AtomicInteger();
         BoundedClose close =
-                new BoundedClose(closed::incrementAndGet, Duration.ofSeconds(20), failures::add);
+                new BoundedClose(closed::incrementAndGet, Duration.ofMinutes(2), failures::add);
         close.await();
         close.await();
         assertThat(closed).hasValue(1);

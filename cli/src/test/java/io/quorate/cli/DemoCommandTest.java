@@ -54,7 +54,12 @@ class DemoCommandTest {
     void leaderThatDiesTakesNothingAcknowledgedWithIt(List<String> options) {
         Cli demo =
                 Cli.run(
-                        Stream.concat(Stream.of("demo", "--json"), options.stream())
+                        Stream.concat(
+                                        Stream.of(
+                                                "demo",
+                                                "--json",
+                                                "--set=storage.wal.segment_bytes=1MiB"),
+                                        options.stream())
                                 .toArray(String[]::new));
         assertThat(demo.exit()).as(demo.err()).isZero();
         assertThat(demo.err()).contains("the leader, after").contains("is back");

@@ -29,7 +29,7 @@ class ProtocolOptionTest {
 
     @Test
     void statusFindsAllNodesWhereTheySpeakThrift() throws IOException {
-        try (TestNodes nodes = TestNodes.replicated(directory, 3)) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3)) {
             Cli all = thrift(nodes.address(2, "thrift"), "status", "--json");
             assertThat((List<?>) all.json().get("nodes")).hasSize(3);
             assertThat(all.out()).contains(nodes.address(1, "thrift"), nodes.address(3, "thrift"));

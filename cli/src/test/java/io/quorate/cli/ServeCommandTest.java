@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.NodeId;
 import io.quorate.cli.local.LocalClusterConfig;
+import io.quorate.process.SameJava;
 import io.quorate.server.JsonText;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
@@ -96,8 +97,8 @@ class ServeCommandTest {
                 start(
                         List.of("-Djava.io.tmpdir=" + temporary, "-XX:-UsePerfData"),
                         "demo",
-                        "--ops",
-                        "0");
+                        "--ops=0",
+                        "--nodes=1");
         TestNodes.await(() -> hasError("status --endpoints "));
         try (Stream<Path> files = Files.list(temporary)) {
             assertThat(files).anyMatch(file -> file.toString().contains("quorate-demo-"));
@@ -172,7 +173,7 @@ class ServeCommandTest {
         Path file = directory.resolve(name);
         LocalClusterConfig alone =
                 new LocalClusterConfig("quorate", "raft", "grpc", "wal", "memory", 1);
-        Files.writeString(file, alone.toml(directory));
+        Files.writeString(file, alone.toml(directory) + TestNodes.SMALL_SEGMENTS);
         return start(
                 List.of(),
                 "serve",
@@ -198,12 +199,7 @@ class ServeCommandTest {
     }
 
     private Process start(List<String> jvmOptions, String... args) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("-XX:TieredStopAtLevel=1");
-        command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        command.add(Main.class.getName());
+        List<String> command = SameJava.command(Main.class, jvmOptions.toArray(String[]::new));
         command.addAll(List.of(args));
         Process process =
                 new ProcessBuilder(command)

@@ -14,9 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Background processes whose disks fail a sync. */
 class StoppedNodesTest {
@@ -32,10 +31,10 @@ class StoppedNodesTest {
         return directory.resolve("cluster").toString();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"raft", "paxos"})
-    void upStartsNodesAgainThatLostASyncAndNothingIsLost(String engine) throws Exception {
-        init(engine);
+    /** The server's {@code StoppedNodeTest} breaks a disk under each engine. */
+    @Test
+    void upStartsNodesAgainThatLostASyncAndNothingIsLost() throws Exception {
+        init();
         int leader = ((Number) done("up", "--json").json().get("leader")).intValue();
         for (int broken : List.of(leader, leader % 3 + 1)) {
             done("kv", "put", "key" + broken, "value");
@@ -58,13 +57,12 @@ class StoppedNodesTest {
         TestNodes.await(() -> run("cluster", "digest").exit() == 0);
     }
 
-    private void init(String engine) throws IOException {
+    private void init() throws IOException {
         Cli init =
                 Cli.run(
                         "init",
                         folder(),
                         "--nodes=3",
-                        "--engine=" + engine,
                         "--store=memory",
                         "--client-port=0",
                         "--peer-port=0",

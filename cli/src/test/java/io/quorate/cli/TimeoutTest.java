@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +27,7 @@ class TimeoutTest {
 
     @BeforeAll
     static void start() throws IOException {
-        nodes = TestNodes.replicated(directory, 3, "server.admin=local");
+        nodes = TestNodes.ledByFirst(directory, 3, "server.admin=local");
         // The first calls of a process are slow.
         assertThat(Cli.run("status", "--timeout=30", "--endpoints", leader()).exit()).isZero();
     }
@@ -93,7 +94,7 @@ class TimeoutTest {
                     Cli.run(
                             "status",
                             "--json",
-                            "--timeout=5",
+                            "--timeout=20",
                             "--protocol",
                             OtherNetwork.NAME,
                             "--endpoints",
@@ -110,7 +111,19 @@ class TimeoutTest {
                 IntStream.range(0, 12)
                         .mapToObj(i -> "{\"cf\":\"f" + i + "\",\"key\":\"k\",\"value\":\"\"}")
                         .toList());
-        Cli done = slowly(110, "kv import " + file + " --endpoints " + leader());
+        DeadlineWatch network = new DeadlineWatch();
+        OtherNetwork.use(network);
+        Cli done =
+                Cli.run(
+                        "kv",
+                        "import",
+                        file.toString(),
+                        "--timeout=60",
+                        "--protocol",
+                        OtherNetwork.NAME,
+                        "--endpoints",
+                        leader());
         assertThat(done.exit()).as(done.err()).isZero();
+        assertThat(network.allowed()).isGreaterThan(Duration.ofMillis(60_400));
     }
 }

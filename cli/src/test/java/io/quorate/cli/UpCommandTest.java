@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,16 +33,25 @@ class UpCommandTest {
         Cli.run("down", "--dir", folder);
     }
 
-    private void init(int nodes) {
+    private void init(int nodes) throws IOException {
+        init(nodes, "memory");
+    }
+
+    private void init(int nodes, String store) throws IOException {
         Cli init =
                 Cli.run(
                         "init",
                         folder,
                         "--nodes=" + nodes,
+                        "--store=" + store,
                         "--client-port=0",
                         "--peer-port=0",
                         "--http-port=0");
         assertThat(init.exit()).as(init.err()).isZero();
+        Files.writeString(
+                Path.of(folder, "quorate.toml"),
+                TestNodes.SMALL_SEGMENTS,
+                StandardOpenOption.APPEND);
     }
 
     @Test
@@ -145,12 +155,16 @@ class UpCommandTest {
 
     @Test
     void aWarningIsPrintedOnce() throws IOException {
-        init(1);
+        init(1, "rocksdb");
         String[] refused = {"up", "--dir", folder, "--nodes", "2"};
         assertThat(Cli.run(refused).err()).contains("warning: one voter");
         assertThat(Cli.run(refused).err()).doesNotContain("warning");
         Path config = Path.of(folder, "quorate.toml");
-        Files.writeString(config, Files.readString(config).replace("\"wal\"", "\"memory\""));
+        Files.writeString(
+                config,
+                Files.readString(config)
+                        .replace("\"wal\"", "\"memory\"")
+                        .replace(TestNodes.SMALL_SEGMENTS, ""));
         assertThat(Cli.run(refused).err())
                 .contains("warning: storage 'memory' loses the log")
                 .doesNotContain("one voter");

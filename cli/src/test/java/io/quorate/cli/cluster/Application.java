@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 final class Application implements AutoCloseable {
 
     private static final int NODES_MAX = 4;
+    private static final Map<String, String> SMALL_SEGMENTS = Map.of("segment_bytes", "1MiB");
 
     private final Path folder;
     private final List<Integer> ports;
@@ -59,7 +60,8 @@ final class Application implements AutoCloseable {
     ReplicaBuilder builder(int node, int members) {
         return Replica.builder(NodeId.of(node), members(members), data(node), new Counter())
                 .engine("raft")
-                .transport("grpc");
+                .transport("grpc")
+                .storage("wal", SMALL_SEGMENTS);
     }
 
     Replica start(int node, ReplicaBuilder builder) {
@@ -77,6 +79,7 @@ final class Application implements AutoCloseable {
                 ReplicaNode.builder(NodeId.of(node), members(members), data(node))
                         .engine("raft")
                         .transport("grpc")
+                        .storageSettings(SMALL_SEGMENTS)
                         .admin(adminPort(node))
                         .start();
         running.put(node, started);

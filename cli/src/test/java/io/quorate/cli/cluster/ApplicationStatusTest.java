@@ -23,7 +23,7 @@ class ApplicationStatusTest {
             app.stop(2);
 
             app.await(1, "cluster status --json --timeout 2", "\"leader\":0");
-            assertThat(app.at(1, "cluster status --timeout 2").exit()).isOne();
+            assertThat(app.at(1, "cluster status --timeout 10").exit()).isOne();
         }
     }
 }

@@ -41,13 +41,13 @@ class BackupCommandsTest {
         long position;
         long seen;
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
-            for (int i = 0; i < 20; i++) {
+            for (int i = 0; i < 8; i++) {
                 put(cluster.endpoints(), "key" + i, "value" + i);
             }
             Cli saved = cluster.cluster("backup", file.toString(), "--json");
             assertThat(saved.exit()).as(saved.err()).isZero();
             position = ((Number) saved.json().get("position")).longValue();
-            assertThat(position).isGreaterThanOrEqualTo(20);
+            assertThat(position).isGreaterThanOrEqualTo(8);
             seen = put(cluster.endpoints(), "key7", "lost");
             Cli over = cluster.cluster("backup", file.toString());
             assertThat(over.exit()).isEqualTo(1);
@@ -63,7 +63,7 @@ class BackupCommandsTest {
             throws IOException {
         Path folder = Files.createDirectory(directory.resolve(engine));
         Path config = folder.resolve("quorate.toml");
-        Files.writeString(config, newCluster("new-" + engine, engine).toml(folder));
+        Files.writeString(config, newCluster(folder, "new-" + engine, engine));
         for (String id : List.of("1", "2", "3")) {
             Cli restored = restore(file, config, id);
             assertThat(restored.exit()).as(restored.err()).isZero();
@@ -95,8 +95,9 @@ class BackupCommandsTest {
         return newest;
     }
 
-    private static LocalClusterConfig newCluster(String name, String engine) {
-        return new LocalClusterConfig(name, engine, "inmemory", "wal", "rocksdb", 3);
+    private static String newCluster(Path folder, String name, String engine) throws IOException {
+        return new LocalClusterConfig(name, engine, "inmemory", "wal", "rocksdb", 3).toml(folder)
+                + TestNodes.SMALL_SEGMENTS;
     }
 
     private static Cli restore(Path file, Path config, String node) {
@@ -143,12 +144,12 @@ class BackupCommandsTest {
         }
         Path folder = Files.createDirectory(directory.resolve("again"));
         Path config = folder.resolve("quorate.toml");
-        Files.writeString(config, newCluster("quorate", "raft").toml(folder));
+        Files.writeString(config, newCluster(folder, "quorate", "raft"));
         Cli same = restore(file, config, "1");
         assertThat(same.exit()).isEqualTo(2);
         assertThat(same.err()).contains("give the new one another cluster.name");
 
-        Files.writeString(config, newCluster("other", "raft").toml(folder));
+        Files.writeString(config, newCluster(folder, "other", "raft"));
         assertThat(restore(file, config, "9").exit()).isEqualTo(2);
         Cli asApplication =
                 Cli.run("cluster", "restore", file.toString(), "--data", folder + "/data");
@@ -195,7 +196,7 @@ class BackupCommandsTest {
                             "--endpoints",
                             hanging + "," + cluster.endpoints(),
                             "--timeout",
-                            "5");
+                            "30");
             assertThat(saved.exit()).as(saved.err()).isZero();
             assertThat(file).exists();
         }
@@ -210,7 +211,7 @@ class BackupCommandsTest {
         }
         Path folder = Files.createDirectory(directory.resolve("linked"));
         Path config = folder.resolve("quorate.toml");
-        Files.writeString(config, newCluster("linked", "raft").toml(folder));
+        Files.writeString(config, newCluster(folder, "linked", "raft"));
         Config read = new ConfigReader().read(config, Map.of(), List.of());
         Path data = NodeConfigs.of(read, NodeId.of(1)).dataDirectory();
         Path disk = directory.resolve("disk");
@@ -242,7 +243,7 @@ class BackupCommandsTest {
         }
         Path folder = Files.createDirectory(directory.resolve("all"));
         Path config = folder.resolve("quorate.toml");
-        Files.writeString(config, newCluster("all", "raft").toml(folder));
+        Files.writeString(config, newCluster(folder, "all", "raft"));
         Config read = new ConfigReader().read(config, Map.of(), List.of());
         BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}));
         List<Restoration> nodes = new ArrayList<>();

@@ -46,7 +46,8 @@ final class FolderCluster implements AutoCloseable {
                 election_timeout_max = "1500ms"
                 [consensus.paxos]
                 election_timeout = "1s"
-                """,
+                """
+                        + TestNodes.SMALL_SEGMENTS,
                 StandardOpenOption.APPEND);
     }
 

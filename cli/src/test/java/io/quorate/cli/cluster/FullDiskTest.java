@@ -41,7 +41,7 @@ class FullDiskTest {
 
     @Test
     void isReportedByEachCommandThatJudgesTheCluster() throws IOException {
-        try (TestNodes cluster = TestNodes.replicated(directory, 3)) {
+        try (TestNodes cluster = TestNodes.ledByFirst(directory, 3)) {
             String node = cluster.address(1);
             assertHealth(node, Set.of(), "healthy", ExitCode.DONE);
             assertHealth(node, Set.of(2), "degraded", ExitCode.DONE);

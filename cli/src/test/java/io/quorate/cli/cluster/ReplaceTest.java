@@ -75,9 +75,10 @@ class ReplaceTest {
     @Test
     void aDamagedCheckpointOfTheLeaderCostsOneAttemptAndLeavesNoFiles() throws Exception {
         try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
+            // The config ends with the table of the log.
             Files.writeString(
                     cluster.folder().config(),
-                    "[kv.rocksdb]\ncheckpoint_bytes_min = \"0B\"\n[storage.wal]\nscrub_share = 0\n",
+                    "scrub_share = 0\n[kv.rocksdb]\ncheckpoint_bytes_min = \"0B\"\n",
                     StandardOpenOption.APPEND);
             cluster.start(1, 2, 3);
             cluster.ok("kv", "put", "before", "1");

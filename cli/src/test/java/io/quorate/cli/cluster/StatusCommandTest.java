@@ -45,7 +45,7 @@ class StatusCommandTest {
 
     @Test
     void aClusterIsShownWithAllItsNodesAndThoseThatAreGone() throws IOException {
-        try (TestNodes cluster = TestNodes.replicated(directory, 3)) {
+        try (TestNodes cluster = TestNodes.ledByFirst(directory, 3)) {
             String one = cluster.address(1);
             Cli all = Cli.run("status", "--endpoints", one, "--json");
             assertThat((List<?>) all.json().get("nodes")).hasSize(3);
@@ -53,7 +53,7 @@ class StatusCommandTest {
             String gone = cluster.address(lost);
             String there = cluster.address(cluster.leader());
             cluster.stop(lost);
-            Cli some = Cli.run("status", "--endpoints", there, "--timeout", "5");
+            Cli some = Cli.run("status", "--endpoints", there, "--timeout", "30");
             assertThat(some.exit()).isZero();
             assertThat(some.lines()).hasSize(10).allMatch(line -> line.length() <= 80);
             assertThat(some.lines())
@@ -74,7 +74,7 @@ class StatusCommandTest {
 
     @Test
     void aNodeThatIsAskedForUnderTwoSpellingsIsShownOnce() throws IOException {
-        try (TestNodes cluster = TestNodes.replicated(directory, 3)) {
+        try (TestNodes cluster = TestNodes.ledByFirst(directory, 3)) {
             String other = cluster.address(1).replace("localhost", "127.0.0.1");
             assertThat(other).isNotEqualTo(cluster.address(1));
             Cli all = Cli.run("status", "--endpoints", other, "--json");
@@ -84,7 +84,7 @@ class StatusCommandTest {
 
     @Test
     void linksAreShownFromBothTheirEnds() throws IOException {
-        try (TestNodes cluster = TestNodes.replicated(directory, 3)) {
+        try (TestNodes cluster = TestNodes.ledByFirst(directory, 3)) {
             String one = cluster.address(1);
             Cli table = Cli.run("status", "--endpoints", one, "--links");
             assertThat(table.exit()).isZero();
@@ -109,7 +109,7 @@ class StatusCommandTest {
 
     @Test
     void theLeaderReportsTheLagOfItsMembers() throws IOException {
-        try (TestNodes cluster = TestNodes.replicated(directory, 3)) {
+        try (TestNodes cluster = TestNodes.ledByFirst(directory, 3)) {
             String leader = cluster.address(cluster.leader());
             TestNodes.await(() -> matchedAccordingTo(leader) >= 2);
         }

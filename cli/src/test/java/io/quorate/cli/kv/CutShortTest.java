@@ -11,10 +11,10 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,13 +45,14 @@ class CutShortTest extends StandaloneNode {
     private Cli cutAfter(int writes, String... args) {
         OtherNetwork.use(new BreaksAfter(new AtomicInteger(writes)));
         List<String> all = new ArrayList<>(List.of(args));
-        all.addAll(List.of("--protocol", OtherNetwork.NAME, "--timeout", "1"));
+        // The writes that pass need a timeout that outlasts a pause.
+        all.addAll(List.of("--protocol", OtherNetwork.NAME, "--timeout", writes == 0 ? "1" : "10"));
         return kv(all.toArray(new String[0]));
     }
 
     @Test
     void aDeletionInPartsReportsThatAPartIsDone() {
-        try (KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+        try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             for (int part = 0; part < 3; part++) {
                 Mutation[] puts = new Mutation[5_000];
                 for (int i = 0; i < puts.length; i++) {

@@ -8,7 +8,7 @@ import io.quorate.cli.Cli;
 import io.quorate.cli.Main;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
+import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -97,7 +97,7 @@ class ExportImportTest extends StandaloneNode {
     @Test
     void deadlinesOfSeveralPagesAreAllKept() throws IOException {
         String padding = "x".repeat(1_000);
-        try (KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+        try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             IntStream.range(0, 300)
                     .mapToObj(i -> Bytes.utf8(i + padding))
                     .map(

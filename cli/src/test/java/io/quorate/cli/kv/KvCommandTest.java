@@ -10,7 +10,7 @@ import io.quorate.cli.Cli;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
+import io.quorate.server.node.TestNodes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +65,7 @@ class KvCommandTest extends StandaloneNode {
 
     @Test
     void moreKeysThanOneTransactionMayRemoveGoInParts() {
-        try (KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+        try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             for (int part = 0; part < 3; part++) {
                 Mutation[] puts = new Mutation[5_000];
                 for (int i = 0; i < puts.length; i++) {

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Cli;
+import io.quorate.cli.DeadlineWatch;
 import io.quorate.cli.OtherNetwork;
-import io.quorate.cli.SlowNetwork;
 import io.quorate.cli.command.ExitCode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.DumbTerminal;
@@ -56,12 +57,12 @@ class ShellTest extends StandaloneNode {
 
     @Test
     void eachLineHasTheWholeTimeout() throws IOException {
-        // The first calls of a process are slow.
-        piped("put a 0");
-        OtherNetwork.use(new SlowNetwork(110));
-        KvCommandGroup settings = settings("--timeout=1", "--protocol", OtherNetwork.NAME);
+        DeadlineWatch network = new DeadlineWatch();
+        OtherNetwork.use(network);
+        KvCommandGroup settings = settings("--timeout=60", "--protocol", OtherNetwork.NAME);
         Cli done = piped(settings, "put a 1\n".repeat(12));
         assertThat(done.exit()).as(done.err()).isZero();
+        assertThat(network.allowed()).isGreaterThan(Duration.ofMillis(60_400));
     }
 
     @Test

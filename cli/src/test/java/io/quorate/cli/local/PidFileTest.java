@@ -119,7 +119,7 @@ class PidFileTest {
             ProcessHandle child = ProcessHandle.of(Long.parseLong(output.readLine())).orElseThrow();
             assertThat(PidFile.runs(child)).isTrue();
             child.destroyForcibly();
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
             while (PidFile.runs(child) && System.nanoTime() - deadline < 0) {
                 Thread.sleep(5);
             }

@@ -23,7 +23,7 @@ class TrainingLoadTest {
     @Test
     void everyRequestOfTheTrainingSucceedsAndIsWatched() throws IOException {
         try (TestNodes nodes =
-                TestNodes.replicated(
+                TestNodes.ledByFirst(
                         folder,
                         3,
                         "server.etcd_listen=localhost:0",
