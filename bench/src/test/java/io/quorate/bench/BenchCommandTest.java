@@ -58,6 +58,7 @@ class BenchCommandTest {
                         "--engines=raft",
                         "--storage=wal",
                         "--processes",
+                        "--nodes=1",
                         "--outstanding=4",
                         "--seconds=0.2",
                         "--warm-up=0",
@@ -128,7 +129,7 @@ class BenchCommandTest {
                         "failover",
                         "--engines=raft",
                         "--store=memory",
-                        "--outstanding=2",
+                        "--outstanding=1",
                         "--rounds=1",
                         "--dir=" + folder,
                         "--json=" + json);

@@ -64,20 +64,30 @@ final class RisingLoad {
         }
     }
 
+    /** Runs and measures a workload; see {@link Measurement#take}. */
+    interface Meter {
+        Measurement take(Workload workload, Duration length, Measurement.StopRule rule)
+                throws InterruptedException;
+
+        static Meter of(Function<Workload, Target> targets) {
+            return (workload, length, rule) ->
+                    Measurement.take(workload.start(targets), length, rule);
+        }
+    }
+
     private record Step(Sample sample, Limit limit, double clientCpuShare) {}
 
     private final ServerOptions options;
     private final Combination combination;
-    private final Function<Workload, Target> targets;
+    private final Meter meter;
     private final Consumer<String> progress;
     private final List<Sample> samples = new ArrayList<>();
     private final List<ClusterReport.Breakdown> breakdowns = new ArrayList<>();
 
-    RisingLoad(
-            ServerOptions options, Function<Workload, Target> targets, Consumer<String> progress) {
+    RisingLoad(ServerOptions options, Meter meter, Consumer<String> progress) {
         this.options = options;
         this.combination = options.combinations().get(0);
-        this.targets = targets;
+        this.meter = meter;
         this.progress = progress;
     }
 
@@ -91,8 +101,7 @@ final class RisingLoad {
             // Warm up first: this JVM is slow at its start, and so is a cluster that has been idle.
             Duration warmUp = Collections.min(List.of(options.stretch(), WARM_UP_MAX));
             for (Workload light : options.eachOperation(1)) {
-                Measurement.take(
-                        light.start(targets), warmUp, (outcomes, nanos) -> outcomes.failures() > 0);
+                meter.take(light, warmUp, (outcomes, nanos) -> outcomes.failures() > 0);
             }
             for (List<Workload> workloads : options.ramps()) {
                 ramps.add(ramp(workloads));
@@ -134,8 +143,7 @@ final class RisingLoad {
         FallingBehind rule = new FallingBehind(workload, options.latencyMax, options.stretch());
         long begin = System.nanoTime();
         long cpuBefore = ChildJvm.parentCpuNanos();
-        Measurement measurement =
-                Measurement.take(workload.start(targets), options.stretch(), rule);
+        Measurement measurement = meter.take(workload, options.stretch(), rule);
         double processors =
                 (double) (ChildJvm.parentCpuNanos() - cpuBefore) / (System.nanoTime() - begin);
         Sample sample = Sample.of(new Sample.Case(combination, workload), 1, 1, measurement);

@@ -123,7 +123,7 @@ final class RunningCluster {
                             columnFamily,
                             options.keys,
                             closer);
-            load = new RisingLoad(options, targets::prepare, progress);
+            load = new RisingLoad(options, RisingLoad.Meter.of(targets::prepare), progress);
             conclusions.addAll(
                     new Verdict(load.run(), nodes.size(), networkMicros, options.latencyMax)
                             .conclusions());

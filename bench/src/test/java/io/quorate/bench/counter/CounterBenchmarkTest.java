@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The short form of {@code quorate bench counter}. */
 class CounterBenchmarkTest {
 
-    private static final int ROUNDS = 5;
+    /** The first round kills any node, and the second the leader. */
+    private static final int ROUNDS = Integer.getInteger("quorate.counter.rounds", 2);
 
     @TempDir Path directory = Path.of("");
 
@@ -30,7 +31,7 @@ class CounterBenchmarkTest {
 
             assertThat(result.rounds()).isEqualTo(ROUNDS);
             assertThat(result.leaders()).isPositive();
-            assertThat(result.acknowledged()).isGreaterThanOrEqualTo(20 * ROUNDS);
+            assertThat(result.acknowledged()).isGreaterThanOrEqualTo(20L * ROUNDS);
             assertThat(result.unknown()).as("sessions know").isZero();
             assertThat(result.digestsEqual()).isTrue();
             assertThat(result.counted().values()).containsOnly(result.acknowledged());

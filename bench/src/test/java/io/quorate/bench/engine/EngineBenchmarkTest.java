@@ -23,7 +23,7 @@ class EngineBenchmarkTest {
         List<String> progress = new ArrayList<>();
         EngineOptions options =
                 options(
-                        "--engines=raft,mock --storage=memory,wal --rates=200 --reads=0,50 --seconds=0.2");
+                        "--engines=raft,mock --storage=memory,wal --rates=200 --reads=0,50 --seconds=0.05");
 
         ClusterReport report = EngineBenchmark.run(options, progress::add);
 

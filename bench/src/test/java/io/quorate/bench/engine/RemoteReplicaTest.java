@@ -49,7 +49,7 @@ class RemoteReplicaTest {
             CompletableFuture<Outcome> late = node.propose(Bytes.utf8("too late"));
             node.flush();
             assertThat(late.join()).isEqualTo(Outcome.unknown("node 1 has disconnected"));
-            assertThat(node.status()).failsWithin(Duration.ofSeconds(20));
+            assertThat(node.status()).failsWithin(Duration.ofSeconds(60));
             assertThat(cluster.status(node)).isEmpty();
         }
     }

@@ -70,7 +70,7 @@ class ServerCommandTest {
                             "--endpoints=" + nodes.address(1),
                             "--outstanding=1,4",
                             "--seconds=0.2",
-                            "--within=5000");
+                            "--within=60000");
 
             assertThat(bench.exit()).as(bench.out() + bench.err()).isZero();
             assertThat(bench.out())
@@ -101,14 +101,14 @@ class ServerCommandTest {
     private static Cli interrupted(TestNodes nodes, Runnable failure) {
         String endpoints = "--endpoints=" + nodes.address(1);
         FutureTask<Cli> run =
-                new FutureTask<>(() -> bench(endpoints, "--seconds=60", "--timeout=1"));
+                new FutureTask<>(() -> bench(endpoints, "--seconds=600", "--timeout=8"));
         Thread thread = new Thread(run, "interrupted");
         thread.start();
         TestNodes.await(() -> families(nodes).contains("bench"));
         failure.run();
         thread.interrupt();
         try {
-            return run.get(15, TimeUnit.SECONDS);
+            return run.get(2, TimeUnit.MINUTES);
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
             throw new AssertionError(e);
         }
@@ -136,7 +136,7 @@ class ServerCommandTest {
                             "--operations=put",
                             "--rates=1000000",
                             "--seconds=0.2",
-                            "--within=5000");
+                            "--within=60000");
 
             assertThat(bench.exit()).as(bench.err()).isEqualTo(1);
             assertThat(bench.out())

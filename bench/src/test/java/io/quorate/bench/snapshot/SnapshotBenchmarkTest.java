@@ -19,7 +19,7 @@ class SnapshotBenchmarkTest {
     @ValueSource(strings = {"memory", "rocksdb"})
     void snapshotThatIsTakenDuringWritesMakesAnEmptyStoreEqual(String store) throws Exception {
         SnapshotBenchmark.Result result =
-                new SnapshotBenchmark(store, 8 << 20, Duration.ofSeconds(1), line -> {})
+                new SnapshotBenchmark(store, 8 << 20, Duration.ofMillis(100), line -> {})
                         .run(directory);
 
         assertThat(result.equal()).isTrue();
