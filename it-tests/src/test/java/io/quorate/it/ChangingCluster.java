@@ -146,7 +146,7 @@ final class ChangingCluster implements AutoCloseable {
                 NodeId.of(id),
                 FIRST,
                 directory(id),
-                Settings.of(Providers.storages().named("wal"), Map.of("segment_bytes", "8MiB")));
+                Settings.of(Providers.storages().named("wal"), ReplicaGroup.SMALL_SEGMENTS));
     }
 
     private static Engines enginesWithout(Set<String> lacking) {

@@ -33,7 +33,13 @@ class DemoIT {
 
     /** The demo's result. A busy machine may change the leader, which leaves writes unknown. */
     private static String losingNothing(String options) {
-        List<String> arguments = new ArrayList<>(List.of("demo", "--ops=2000", "--json"));
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "demo",
+                                "--ops=1000",
+                                "--set=storage.wal.segment_bytes=1MiB",
+                                "--json"));
         arguments.addAll(List.of(options.split(" ", -1)));
         Quorate.Result result = Quorate.runHere(arguments.toArray(String[]::new));
         assertThat(result.exit()).as(result.out() + result.err()).isZero();

@@ -170,6 +170,7 @@ class ElectionTest {
                 Replica.builder(self, members, folder.resolve("node-" + self), new Count())
                         .engine("raft", Map.of("kept_entries", "0", "priority", priority))
                         .transport("thrift")
+                        .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
                         .start();
         given.add(replica);
         start(self, recording(self, Election.builder(replica)));
@@ -205,6 +206,7 @@ class ElectionTest {
                     Replica.builder(self, members, folder.resolve("node-" + self), counts.get(self))
                             .engine("raft")
                             .transport("thrift")
+                            .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
                             .start();
             given.add(replica);
             start(self, recording(self, Election.builder(replica)));
@@ -288,6 +290,7 @@ class ElectionTest {
                         replica ->
                                 replica.engine(engine, settings)
                                         .transport("thrift")
+                                        .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
                                         .engineFactory(new SwitchableEngineFactory()));
     }
 

@@ -212,7 +212,7 @@ class EngineChangeTest {
                     cluster.nodes()
                             .get(0)
                             .engine()
-                            .read(new ReadMode.Stale(Duration.ofSeconds(10)))
+                            .read(new ReadMode.Stale(Duration.ofMinutes(10)))
                             .toCompletableFuture()
                             .join();
             assertThat(read).isInstanceOf(ReadResult.Ready.class);

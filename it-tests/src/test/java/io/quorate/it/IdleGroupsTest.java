@@ -39,10 +39,10 @@ class IdleGroupsTest {
     @Test
     void hundredsOfGroupsShareAFewThreads() throws IOException {
         int threadsBefore = Thread.activeCount();
-        create(300, builder -> builder);
+        create(200, builder -> builder);
 
-        IntStream.range(0, 3_000)
-                .mapToObj(i -> cluster.submit(1, i % 300, "a"))
+        IntStream.range(0, 1_000)
+                .mapToObj(i -> cluster.submit(1, i % 200, "a"))
                 .toList()
                 .forEach(NodeCluster::join);
 

@@ -45,7 +45,7 @@ class LocalClusterIT {
                         "--json");
         assertThat(up.exit()).as(up.err()).isZero();
         String endpoints = found(ENDPOINTS, up.lastLine());
-        run("kv", "put", "before", "1", "--endpoints", endpoints);
+        run("kv", "put", "before", "1", "--endpoints", endpoints, "--timeout", "60");
         assertThat(Quorate.run(directory, "up", "--dir=cluster").exit()).isZero();
         Quorate.Result nonsense =
                 Quorate.run(
@@ -54,6 +54,7 @@ class LocalClusterIT {
                         "add",
                         "4",
                         "--address=nowhere",
+                        "--timeout=60",
                         "--endpoints=" + endpoints);
         assertThat(nonsense.exit()).isEqualTo(1);
         assertThat(nonsense.err()).contains("the address of node 4").contains("'nowhere'");
@@ -69,8 +70,10 @@ class LocalClusterIT {
 
         Quorate.Result again = run("up", "--dir=cluster", "--wait=150", "--json");
         assertThat(again.lastLine()).contains("\"was running\"").contains("\"started\"");
-        assertThat(run("kv", "get", "before", "--endpoints", endpoints).out()).contains("1");
-        assertThat(run("kv", "get", "after", "--endpoints", endpoints).out()).contains("2");
+        assertThat(run("kv", "get", "before", "--endpoints", endpoints, "--timeout", "60").out())
+                .contains("1");
+        assertThat(run("kv", "get", "after", "--endpoints", endpoints, "--timeout", "60").out())
+                .contains("2");
         Quorate.Result down = run("down", "--dir=cluster", "--wait=60", "--json");
         assertThat(down.lastLine()).contains("\"killed\":false").doesNotContain("\"killed\":true");
         assertThat(run("down", "--dir=cluster").out()).contains("no node of ");

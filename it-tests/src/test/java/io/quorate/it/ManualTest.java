@@ -32,6 +32,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** What the manual names exists: commands, options, variables, settings, links. */
 class ManualTest {
@@ -110,10 +111,11 @@ class ManualTest {
     @Test
     void everyCommandInProseExists() throws IOException {
         String options = String.join("\n", manual().values());
+        CommandLine commands = CommandParser.allCommands();
         for (ManualPage page : ManualPage.ofProject()) {
             for (MatchResult span : SPAN.matcher(page.prose()).results().toList()) {
                 if (span.group(1).matches("(\\./)?quorate [a-z].*")) {
-                    assertUnderstood(page.name(), span.group(1));
+                    assertUnderstood(commands, page.name(), span.group(1));
                 }
                 for (MatchResult option : OPTION.matcher(span.group(1)).results().toList()) {
                     if (!OF_OTHERS.contains(option.group())) {
@@ -125,21 +127,19 @@ class ManualTest {
     }
 
     /** The help of the command has all options of the line. */
-    private static void assertUnderstood(Object place, String line) {
-        List<String> words = new ArrayList<>(List.of(line.replaceAll(" +#.*", "").split(" +")));
-        words.remove(0);
-        List<String> command = new ArrayList<>();
-        command.add("help");
-        words.stream().takeWhile(word -> word.matches("[a-z][a-z-]+")).forEach(command::add);
-        Quorate.Result help = Quorate.runHere(command.toArray(String[]::new));
-        while (help.exit() != 0 && command.size() > 2) {
-            command.remove(command.size() - 1);
-            help = Quorate.runHere(command.toArray(String[]::new));
+    private static void assertUnderstood(CommandLine commands, Object place, String line) {
+        List<String> words = List.of(line.replaceAll(" +#.*", "").split(" +"));
+        CommandLine command = commands;
+        for (String word : words.subList(1, words.size())) {
+            if (!command.getSubcommands().containsKey(word)) {
+                break;
+            }
+            command = command.getSubcommands().get(word);
         }
-        assertThat(help.exit()).as("%s: %s: %s", place, line, help.err()).isZero();
+        assertThat(command).as("%s: %s", place, line).isNotSameAs(commands);
         for (String word : words) {
             if (word.startsWith("--")) {
-                assertThat(help.out())
+                assertThat(command.getUsageMessage())
                         .as("%s: %s", place, line)
                         .containsPattern(whole(word.split("=", 2)[0]));
             }

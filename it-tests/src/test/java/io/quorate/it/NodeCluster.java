@@ -74,6 +74,7 @@ final class NodeCluster implements AutoCloseable {
                 ReplicaNode.builder(NodeId.of(id), all, folder(id))
                         .engine("raft")
                         .transport(transport)
+                        .storageSettings(ReplicaGroup.SMALL_SEGMENTS)
                         .removeGroups(removedGroups)
                         .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));
         nodes.put(id, options.apply(builder).start());

@@ -39,11 +39,11 @@ final class OutsideProjects {
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        // For Maven and its forks, which end before the optimizing compiler pays off.
+        // Maven and its forks end soon, so their start counts.
         builder.environment()
                 .merge(
                         "JAVA_TOOL_OPTIONS",
-                        "-XX:TieredStopAtLevel=1",
+                        "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote",
                         (set, own) -> set + " " + own);
         Process process = builder.start();
         try (OutputStream in = process.getOutputStream()) {

@@ -69,6 +69,9 @@ final class ReplicaGroup implements AutoCloseable {
         }
     }
 
+    /** Settings of a log whose files are quick to fill with zeros, and to scan. */
+    static final Map<String, String> SMALL_SEGMENTS = Map.of("segment_bytes", "1MiB");
+
     private final List<Member> members;
     private final Path folder;
     private final String engine;
@@ -124,6 +127,7 @@ final class ReplicaGroup implements AutoCloseable {
                 Replica.builder(NodeId.of(id), listed, folder(id), state)
                         .engine(engine)
                         .transport(transport)
+                        .storage("wal", SMALL_SEGMENTS)
                         .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(60)));
         replicas.put(id, options.apply(builder).start());
     }

@@ -273,9 +273,7 @@ class SubmitTest {
         TransportRig.await(
                 "the refusal",
                 () ->
-                        failureOf(group.at(leader).submit("a"))
-                                .getCause()
-                                .getMessage()
+                        String.valueOf(failureOf(group.at(leader).submit("a")).getCause())
                                 .contains("node 3 does not answer"));
         assertThat(group.replica(leader).writeProblem()).get().asString().contains("node 3");
 
@@ -320,9 +318,7 @@ class SubmitTest {
         TransportRig.await(
                 "the refusal",
                 () ->
-                        failureOf(group.at(2).submit("b"))
-                                .getCause()
-                                .getMessage()
+                        String.valueOf(failureOf(group.at(2).submit("b")).getCause())
                                 .contains("the state of node 1"));
     }
 

@@ -34,6 +34,7 @@ class WorkloadIT {
                         "--storage=" + storage,
                         "--store=" + store,
                         "--ops=500",
+                        "--set=storage.wal.segment_bytes=1MiB",
                         "--kill-leader",
                         "--json");
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
