@@ -10,6 +10,8 @@ import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.v1.StatusReply;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -54,12 +56,30 @@ final class Demo {
      */
     DemoReport run() throws IOException, InterruptedException {
         Workload workload = Workload.all().named(options.workload);
+        Path folder = options.history;
+        if (folder == null) {
+            return run(workload, workload.load(options.ops, options.seed));
+        }
+        History history = History.kept();
+        Load load = workload.load(options.ops, options.seed, history);
+        Files.createDirectories(folder);
+        DemoReport report = run(workload, load);
+        HistoryFiles.write(history, folder);
+        log(
+                "the history is in "
+                        + folder.resolve(HistoryFiles.ELLE)
+                        + " and "
+                        + folder.resolve(HistoryFiles.PORCUPINE));
+        return report;
+    }
+
+    private DemoReport run(Workload workload, Load load) throws IOException, InterruptedException {
         try (DemoCluster cluster = DemoCluster.of(options);
                 KvClient client = client(cluster)) {
             start(cluster);
             logLeader(cluster);
             recordEpoch(cluster);
-            Load load = workload.load(options.ops, options.seed);
+
             // Holds back the last operations, so that the leader is killed under load.
             CountDownLatch mayFinish = new CountDownLatch(options.killLeader ? 1 : 0);
             Thread loader = new Thread(() -> run(load, client, mayFinish), "demo-load");

@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
             "  quorate demo --transport thrift --tls",
             "  quorate demo --protocol thrift",
             "  quorate demo --workload list-append --ops 2000 --kill-leader",
+            "  quorate demo --workload registers --ops 2000 --history histories",
             "  quorate demo --ops 0"
         })
 public final class DemoCommand extends BaseCommand {
@@ -41,7 +42,13 @@ public final class DemoCommand extends BaseCommand {
         options.validate();
         if (options.ops == 0) {
             given.ignore(
-                    "with --ops 0", "--workload", "--seed", "--kill-leader", "--json", "--output");
+                    "with --ops 0",
+                    "--workload",
+                    "--seed",
+                    "--kill-leader",
+                    "--history",
+                    "--json",
+                    "--output");
         }
         Demo demo = new Demo(options, err());
         try {

@@ -6,8 +6,11 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.server.config.Part;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code quorate demo}. */
@@ -82,6 +85,13 @@ final class DemoOptions {
             description = "The seed of keys and values (default: ${DEFAULT-VALUE}).")
     long seed = 1;
 
+    @Option(
+            names = "--history",
+            paramLabel = "DIR",
+            description =
+                    "Writes what the clients saw into this folder, for the checkers Elle and Porcupine.")
+    @Nullable Path history;
+
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Overrides a config key.")
     List<String> sets = new ArrayList<>();
 
@@ -116,6 +126,9 @@ final class DemoOptions {
         }
         if (ops < 0) {
             throw new UsageException("--ops " + ops + " is negative");
+        }
+        if (history != null && Files.exists(history) && !Files.isDirectory(history)) {
+            throw new UsageException("--history " + history + " is a file; name a folder");
         }
         KvProtocol.all().named(protocol);
     }

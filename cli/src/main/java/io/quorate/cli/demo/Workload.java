@@ -21,6 +21,16 @@ public interface Workload extends Provider {
      */
     Load load(int ops, long seed);
 
+    /**
+     * Creates a run that also records its transactions in a history.
+     *
+     * @throws IllegalArgumentException if the workload records none
+     */
+    default Load load(int ops, long seed, History history) {
+        throw new IllegalArgumentException(
+                "the workload " + name() + " records no history; leave out --history");
+    }
+
     /** All workloads on the class path. */
     static Providers<Workload> all() {
         return Providers.load("workload", ServiceLoader.load(Workload.class));

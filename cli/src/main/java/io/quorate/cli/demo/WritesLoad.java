@@ -9,6 +9,7 @@ import io.quorate.kv.client.KvClient;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,13 +30,15 @@ final class WritesLoad implements Load {
 
     private final long seed;
     private final int ops;
+    private final History history;
     private final Tally tally = new Tally();
     private final BitSet acked = new BitSet();
     private final BitSet unknown = new BitSet();
     private final BitSet lost = new BitSet();
     private final BitSet unknownTookEffect = new BitSet();
 
-    WritesLoad(long seed, int ops) {
+    WritesLoad(long seed, int ops, History history) {
+        this.history = history;
         this.seed = seed;
         this.ops = ops;
     }
@@ -65,10 +68,15 @@ final class WritesLoad implements Load {
             }
             outstanding.acquire();
             int current = op;
+            Bytes key = key(op);
+            Bytes value = value(op);
+            History.Transaction recorded = history.begin();
+            recorded.write(key.toUtf8(), inBase64(value));
             long sent = System.nanoTime();
-            client.put(KvStore.DEFAULT_COLUMN_FAMILY, key(op), value(op))
+            client.put(KvStore.DEFAULT_COLUMN_FAMILY, key, value)
                     .whenComplete(
                             (version, failure) -> {
+                                recorded.end(failure);
                                 onCompleted(current, sent, failure);
                                 outstanding.release();
                             });
@@ -124,12 +132,28 @@ final class WritesLoad implements Load {
             int to = Math.min(ops, from + OUTSTANDING);
             reads.clear();
             for (int op = from; op < to; op++) {
-                reads.add(replica.get(KvStore.DEFAULT_COLUMN_FAMILY, key(op), LOCAL));
+                reads.add(read(replica, key(op)));
             }
             for (int op = from; op < to; op++) {
                 compare(op, reads.get(op - from).join());
             }
         }
+    }
+
+    private CompletableFuture<Optional<Bytes>> read(KvClient replica, Bytes key) {
+        History.Transaction recorded = history.begin();
+        return replica.get(KvStore.DEFAULT_COLUMN_FAMILY, key, LOCAL)
+                .thenApply(
+                        value -> {
+                            recorded.read(
+                                    key.toUtf8(), value.map(WritesLoad::inBase64).orElse(null));
+                            recorded.end(null);
+                            return value;
+                        });
+    }
+
+    private static String inBase64(Bytes value) {
+        return Base64.getEncoder().encodeToString(value.toByteArray());
     }
 
     private void compare(int op, Optional<Bytes> found) {

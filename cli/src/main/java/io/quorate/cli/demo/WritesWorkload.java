@@ -20,6 +20,11 @@ public final class WritesWorkload implements Workload {
 
     @Override
     public Load load(int ops, long seed) {
-        return new WritesLoad(seed, ops);
+        return load(ops, seed, History.NONE);
+    }
+
+    @Override
+    public Load load(int ops, long seed, History history) {
+        return new WritesLoad(seed, ops, history);
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.simulation.workload;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.demo.Findings;
+import io.quorate.cli.demo.History;
+import io.quorate.cli.demo.History.Transaction;
 import io.quorate.cli.demo.Load;
 import io.quorate.cli.demo.Tally;
 import io.quorate.kv.KvEntry;
@@ -28,57 +30,80 @@ final class BankLoad implements Load {
 
     private final int ops;
     private final long seed;
+    private final History exported;
     private final Tally tally = new Tally();
     private final BankHistory history = new BankHistory(ACCOUNTS, ACCOUNTS * OPENING_BALANCE);
 
-    BankLoad(int ops, long seed) {
+    BankLoad(int ops, long seed, History exported) {
+        this.exported = exported;
         this.ops = ops;
         this.seed = seed;
     }
 
     @Override
     public void run(KvClient client, CountDownLatch mayFinish) throws InterruptedException {
-        client.runNow(Clients.LIMIT, this::open);
+        Clients.transact(client, exported, this::open);
         Clients.run(ops, mayFinish, tally, number -> perform(client, number));
     }
 
-    private int open(KvTransaction attempt) {
+    private int open(KvTransaction attempt, Transaction recorded) {
         for (int account = 0; account < ACCOUNTS; account++) {
-            attempt.put(Values.FAMILY, key(account), Values.bytes(OPENING_BALANCE));
+            put(attempt, recorded, account, OPENING_BALANCE, -1);
         }
         return ACCOUNTS;
     }
 
     private void perform(KvClient client, int number) {
         if (number % 8 == 0) {
-            RangeResult all = KvNow.of(client.range(accounts(), ReadMode.LINEARIZABLE));
-            history.saw("read " + number, balances(all));
+            history.saw(
+                    "read " + number,
+                    exported.run(
+                            recorded ->
+                                    balances(
+                                            recorded,
+                                            KvNow.of(
+                                                    client.range(
+                                                            accounts(), ReadMode.LINEARIZABLE)))));
         } else if (number % 8 == 4) {
-            RangeResult all =
-                    client.runNow(Clients.LIMIT, attempt -> KvNow.of(attempt.range(accounts())))
-                            .result();
-            history.saw("transaction " + number, balances(all));
+            history.saw(
+                    "transaction " + number,
+                    Clients.transact(
+                            client,
+                            exported,
+                            (attempt, recorded) ->
+                                    balances(recorded, KvNow.of(attempt.range(accounts())))));
         } else {
-            client.runNow(Clients.LIMIT, attempt -> transfer(attempt, Values.random(seed, number)));
+            Clients.transact(
+                    client, exported, (attempt, recorded) -> transfer(attempt, recorded, number));
         }
     }
 
-    private long transfer(KvTransaction attempt, SplittableRandom random) {
+    private long transfer(KvTransaction attempt, Transaction recorded, int number) {
+        SplittableRandom random = Values.random(seed, number);
         int from = random.nextInt(ACCOUNTS);
         int to = (from + random.nextInt(1, ACCOUNTS)) % ACCOUNTS;
         long amount = random.nextInt(1, AMOUNT_MAX + 1);
-        long left = balance(attempt, from) - amount;
+        long left = balance(attempt, recorded, from) - amount;
         if (left < 0) {
             return 0;
         }
-        long there = balance(attempt, to) + amount;
-        attempt.put(Values.FAMILY, key(from), Values.bytes(left));
-        attempt.put(Values.FAMILY, key(to), Values.bytes(there));
+        long there = balance(attempt, recorded, to) + amount;
+        put(attempt, recorded, from, left, number);
+        put(attempt, recorded, to, there, number);
         return amount;
     }
 
-    private long balance(KvTransaction attempt, int account) {
-        return Values.number(KvNow.of(attempt.get(Values.FAMILY, key(account))));
+    private long balance(KvTransaction attempt, Transaction recorded, int account) {
+        return Values.read(
+                recorded, key(account), KvNow.of(attempt.get(Values.FAMILY, key(account))));
+    }
+
+    private void put(
+            KvTransaction attempt, Transaction recorded, int account, long balance, int number) {
+        attempt.put(
+                Values.FAMILY,
+                key(account),
+                Values.written(recorded, key(account), balance, number));
     }
 
     private RangeQuery accounts() {
@@ -86,10 +111,10 @@ final class BankLoad implements Load {
                 Values.FAMILY, key(0), Optional.of(key(ACCOUNTS)), 2 * ACCOUNTS, false, false);
     }
 
-    private static List<Long> balances(RangeResult all) {
+    private static List<Long> balances(Transaction recorded, RangeResult all) {
         List<Long> balances = new ArrayList<>();
         for (KvEntry entry : all.entries()) {
-            balances.add(Values.number(Optional.of(entry.value())));
+            balances.add(Values.read(recorded, entry.key(), Optional.of(entry.value())));
         }
         return balances;
     }
@@ -108,7 +133,11 @@ final class BankLoad implements Load {
         for (int replica = 0; replica < replicas.size(); replica++) {
             List<Long> balances = new ArrayList<>();
             for (int account = 0; account < ACCOUNTS; account++) {
-                balances.add(Values.number(Values.local(replicas.get(replica), key(account))));
+                Bytes key = key(account);
+                KvClient client = replicas.get(replica);
+                balances.add(
+                        exported.run(
+                                recorded -> Values.read(recorded, key, Values.local(client, key))));
             }
             history.saw("replica " + (replica + 1), balances);
         }

@@ -1,5 +1,6 @@
 package io.quorate.simulation.workload;
 
+import io.quorate.cli.demo.History;
 import io.quorate.cli.demo.Load;
 import io.quorate.cli.demo.Workload;
 
@@ -23,6 +24,11 @@ public final class BankWorkload implements Workload {
 
     @Override
     public Load load(int ops, long seed) {
-        return new BankLoad(ops, seed);
+        return load(ops, seed, History.NONE);
+    }
+
+    @Override
+    public Load load(int ops, long seed, History history) {
+        return new BankLoad(ops, seed, history);
     }
 }

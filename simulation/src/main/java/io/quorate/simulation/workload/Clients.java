@@ -1,15 +1,20 @@
 package io.quorate.simulation.workload;
 
 import io.quorate.cli.command.DaemonThreads;
+import io.quorate.cli.demo.History;
+import io.quorate.cli.demo.History.Transaction;
 import io.quorate.cli.demo.Tally;
 import io.quorate.kv.OutcomeUnknownException;
+import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientException;
+import io.quorate.kv.client.KvTransaction;
 import io.quorate.kv.client.RetryLimit;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Concurrent clients, each of which runs one operation after the other. */
@@ -18,7 +23,7 @@ final class Clients {
     static final int COUNT = 8;
 
     /** Enough attempts that only a cluster that is down exhausts them. */
-    static final RetryLimit LIMIT = new RetryLimit(10_000, Duration.ofSeconds(60));
+    private static final RetryLimit LIMIT = new RetryLimit(10_000, Duration.ofSeconds(60));
 
     /** One operation of a workload. */
     interface Operation {
@@ -53,6 +58,20 @@ final class Clients {
     static void run(int ops, CountDownLatch mayFinish, Tally tally, Operation operation)
             throws InterruptedException {
         new Clients(ops, mayFinish, tally, operation).run();
+    }
+
+    /** Runs a transaction, and records the steps of its last attempt. */
+    static <T> T transact(
+            KvClient client, History history, BiFunction<KvTransaction, Transaction, T> body) {
+        return history.run(
+                recorded ->
+                        client.runNow(
+                                        LIMIT,
+                                        attempt -> {
+                                            recorded.retry();
+                                            return body.apply(attempt, recorded);
+                                        })
+                                .result());
     }
 
     private void run() throws InterruptedException {

@@ -3,6 +3,8 @@ package io.quorate.simulation.workload;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.demo.Findings;
+import io.quorate.cli.demo.History;
+import io.quorate.cli.demo.History.Transaction;
 import io.quorate.cli.demo.Load;
 import io.quorate.cli.demo.Tally;
 import io.quorate.kv.OutcomeUnknownException;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 
 /**
  * Runs transactions of up to four reads and appends on four lists, and moves on to new lists
@@ -34,10 +37,12 @@ final class ListAppendLoad implements Load {
 
     private final int ops;
     private final long seed;
+    private final History exported;
     private final Tally tally = new Tally();
     private final AppendHistory history = new AppendHistory();
 
-    ListAppendLoad(int ops, long seed) {
+    ListAppendLoad(int ops, long seed, History exported) {
+        this.exported = exported;
         this.ops = ops;
         this.seed = seed;
     }
@@ -49,13 +54,18 @@ final class ListAppendLoad implements Load {
 
     private void perform(KvClient client, int number) {
         if (number % 8 == 0) {
-            readOutside(client, number);
+            readOutside(
+                    list(number, Values.random(seed, number)),
+                    key -> KvNow.of(client.get(Values.FAMILY, key, ReadMode.LINEARIZABLE)));
             return;
         }
         int transaction = history.begin();
         List<Step> steps = new ArrayList<>();
         try {
-            client.runNow(Clients.LIMIT, attempt -> perform(attempt, number, steps));
+            Clients.transact(
+                    client,
+                    exported,
+                    (attempt, recorded) -> perform(attempt, recorded, number, steps));
         } catch (OutcomeUnknownException e) {
             history.unknown(transaction, steps);
             throw e;
@@ -66,7 +76,7 @@ final class ListAppendLoad implements Load {
         history.committed(transaction, steps);
     }
 
-    private int perform(KvTransaction attempt, int number, List<Step> steps) {
+    private int perform(KvTransaction attempt, Transaction recorded, int number, List<Step> steps) {
         steps.clear();
         SplittableRandom random = Values.random(seed, number);
         boolean readsOnly = random.nextInt(4) == 0;
@@ -75,22 +85,23 @@ final class ListAppendLoad implements Load {
             int list = list(number, random);
             Optional<Bytes> value = KvNow.of(attempt.get(Values.FAMILY, key(list)));
             if (readsOnly || random.nextBoolean()) {
-                steps.add(new Read(list, Values.list(value)));
+                steps.add(new Read(list, Values.readList(recorded, key(list), value)));
             } else {
                 long appended = (long) number * STEPS_MAX + i + 1;
                 attempt.put(Values.FAMILY, key(list), Values.appended(value, appended));
+                recorded.append(key(list).toUtf8(), appended);
                 steps.add(new Append(list, appended));
             }
         }
         return count;
     }
 
-    private void readOutside(KvClient client, int number) {
-        int list = list(number, Values.random(seed, number));
+    private void readOutside(int list, Function<Bytes, Optional<Bytes>> request) {
+        Bytes key = key(list);
         int transaction = history.begin();
-        Optional<Bytes> value =
-                KvNow.of(client.get(Values.FAMILY, key(list), ReadMode.LINEARIZABLE));
-        history.committed(transaction, List.of(new Read(list, Values.list(value))));
+        List<Long> seen =
+                exported.run(recorded -> Values.readList(recorded, key, request.apply(key)));
+        history.committed(transaction, List.of(new Read(list, seen)));
     }
 
     private static int list(int number, SplittableRandom random) {
@@ -111,9 +122,7 @@ final class ListAppendLoad implements Load {
         int lists = (ops + OPS_PER_LISTS - 1) / OPS_PER_LISTS * LISTS;
         for (KvClient replica : replicas) {
             for (int list = 0; list < lists; list++) {
-                int transaction = history.begin();
-                List<Long> seen = Values.list(Values.local(replica, key(list)));
-                history.committed(transaction, List.of(new Read(list, seen)));
+                readOutside(list, key -> Values.local(replica, key));
             }
         }
         return new Findings(

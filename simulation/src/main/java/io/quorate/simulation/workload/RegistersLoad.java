@@ -3,6 +3,7 @@ package io.quorate.simulation.workload;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.demo.Findings;
+import io.quorate.cli.demo.History;
 import io.quorate.cli.demo.Load;
 import io.quorate.cli.demo.Tally;
 import io.quorate.kv.client.KvClient;
@@ -29,12 +30,14 @@ final class RegistersLoad implements Load {
 
     private final int ops;
     private final long seed;
+    private final History exported;
     private final Tally tally = new Tally();
 
     /** Guarded by its own monitor. */
     private final RegisterHistory history = new RegisterHistory();
 
-    RegistersLoad(int ops, long seed) {
+    RegistersLoad(int ops, long seed, History exported) {
+        this.exported = exported;
         this.ops = ops;
         this.seed = seed;
     }
@@ -50,7 +53,7 @@ final class RegistersLoad implements Load {
         if (random.nextBoolean()) {
             read(register, () -> read(client, register));
         } else {
-            write(client, register, number + 1L);
+            write(client, register, number);
         }
     }
 
@@ -59,7 +62,7 @@ final class RegistersLoad implements Load {
         synchronized (history) {
             read = history.read(register);
         }
-        long value = Values.number(request.get());
+        long value = exported.run(recorded -> Values.read(recorded, key(register), request.get()));
         synchronized (history) {
             history.saw(read, value);
         }
@@ -69,13 +72,21 @@ final class RegistersLoad implements Load {
         return KvNow.of(client.get(Values.FAMILY, key(register), ReadMode.LINEARIZABLE));
     }
 
-    private void write(KvClient client, int register, long value) {
+    private void write(KvClient client, int register, int number) {
+        Bytes key = key(register);
+        long value = number + 1L;
         int write;
         synchronized (history) {
             write = history.write(register, value);
         }
         try {
-            KvNow.of(client.put(Values.FAMILY, key(register), Values.bytes(value)));
+            exported.run(
+                    recorded ->
+                            KvNow.of(
+                                    client.put(
+                                            Values.FAMILY,
+                                            key,
+                                            Values.written(recorded, key, value, number))));
         } catch (KvClientException e) {
             synchronized (history) {
                 history.refused(write);

@@ -2,6 +2,7 @@ package io.quorate.simulation.workload;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
+import io.quorate.cli.demo.History.Transaction;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvNow;
@@ -30,27 +31,39 @@ final class Values {
         return Bytes.utf8(String.format("%s-%08d", kind, number));
     }
 
-    static long number(Optional<Bytes> value) {
-        return value.map(bytes -> Long.parseLong(bytes.toUtf8())).orElse(0L);
+    /** Records that a key was read, and returns its number; 0 if it is missing. */
+    static long read(Transaction recorded, Bytes key, Optional<Bytes> value) {
+        Optional<String> text = value.map(Bytes::toUtf8);
+        recorded.read(key.toUtf8(), text.orElse(null));
+        return text.map(each -> Long.parseLong(each.substring(0, each.indexOf(' ')))).orElse(0L);
     }
 
-    static Bytes bytes(long number) {
-        return Bytes.utf8(Long.toString(number));
+    /**
+     * Records that a number is written, and returns it as a value that no other operation writes.
+     */
+    static Bytes written(Transaction recorded, Bytes key, long number, int operation) {
+        String text = number + " by " + operation;
+        recorded.write(key.toUtf8(), text);
+        return Bytes.utf8(text);
     }
 
-    static List<Long> list(Optional<Bytes> value) {
+    /** Records that a key was read, and returns its list. */
+    static List<Long> readList(Transaction recorded, Bytes key, Optional<Bytes> value) {
+
         List<Long> list = new ArrayList<>();
         for (String number : value.map(Bytes::toUtf8).orElse("").split(" ", -1)) {
             if (!number.isEmpty()) {
                 list.add(Long.parseLong(number));
             }
         }
+        recorded.readList(key.toUtf8(), list);
         return list;
     }
 
     /** A list with one more number. */
     static Bytes appended(Optional<Bytes> list, long number) {
-        return list.map(bytes -> bytes.concat(Bytes.utf8(" " + number))).orElse(bytes(number));
+        return list.map(bytes -> bytes.concat(Bytes.utf8(" " + number)))
+                .orElse(Bytes.utf8(Long.toString(number)));
     }
 
     static Optional<Bytes> local(KvClient replica, Bytes key) {
