@@ -31,8 +31,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -175,13 +178,7 @@ public final class Rejoin {
 
     private void fetch(Member leader) throws IOException, InterruptedException {
         transport.updatePeers(List.of(leader));
-        JoinPoint point =
-                JoinPoint.decode(
-                        call(
-                                leader,
-                                RejoinMessages.JOIN_POINT,
-                                Bytes.utf8(history),
-                                SNAPSHOT_TIMEOUT));
+        JoinPoint point = awaitJoinPoint(leader);
         SnapshotInfo offered = awaitOffer(leader, point.snapshot().position());
         plan.storage().destroy(context);
         try (Storage storage = plan.storage().open(context)) {
@@ -193,6 +190,26 @@ public final class Rejoin {
                 context.node(),
                 leader.id(),
                 offered.position());
+    }
+
+    /** Waits only as long as the leader answers other calls, since it may have stopped. */
+    private JoinPoint awaitJoinPoint(Member leader) throws NotReceived, InterruptedException {
+        CompletableFuture<Bytes> answer =
+                calls.call(
+                        leader.id(),
+                        RejoinMessages.JOIN_POINT,
+                        Bytes.utf8(history),
+                        SNAPSHOT_TIMEOUT);
+        CountDownLatch answered = new CountDownLatch(1);
+        answer.whenComplete((bytes, failure) -> answered.countDown());
+        try {
+            while (!answered.await(RETRY_PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
+                call(leader, RejoinMessages.STANDING, Bytes.utf8(history), ANSWER_TIMEOUT);
+            }
+            return JoinPoint.decode(await(leader, answer));
+        } finally {
+            answer.cancel(false);
+        }
     }
 
     private SnapshotInfo awaitOffer(Member leader, long position)
@@ -235,8 +252,12 @@ public final class Rejoin {
 
     private Bytes call(Member leader, String topic, Bytes request, Duration timeout)
             throws NotReceived {
+        return await(leader, calls.call(leader.id(), topic, request, timeout));
+    }
+
+    private static Bytes await(Member leader, CompletableFuture<Bytes> answer) throws NotReceived {
         try {
-            return calls.call(leader.id(), topic, request, timeout).get();
+            return answer.get();
         } catch (ExecutionException e) {
             throw new NotReceived("node " + leader.id() + ": " + PeerCalls.errorOf(e).message(), e);
         } catch (InterruptedException e) {
