@@ -90,7 +90,8 @@ public interface SnapshotStore {
 
     /**
      * Keeps the current snapshot readable until the result is closed, even if a newer one replaces
-     * it. This default keeps nothing, so its reads fail after a replacement.
+     * it. This default keeps nothing, so its reads fail after a replacement. It is called on the
+     * engine's loop, and must not block.
      *
      * @param info as {@link #transferable} has returned it
      * @throws IOException if the snapshot no longer exists

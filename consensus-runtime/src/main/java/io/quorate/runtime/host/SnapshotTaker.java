@@ -198,9 +198,11 @@ final class SnapshotTaker {
     private void prepared(StateSnapshot prepared) {
         long position = prepared.position();
         if (position < position() || (position == position() && !store.isDamaged())) {
-            closeState(prepared);
-            host.snapshotUnneeded();
-            done(position());
+            lanes.background(
+                    () -> {
+                        closeState(prepared);
+                        host.onLoop(() -> published(null));
+                    });
             return;
         }
         Bytes header = host.headerFor(position);

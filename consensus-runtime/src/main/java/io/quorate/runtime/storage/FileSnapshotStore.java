@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,10 @@ import org.slf4j.LoggerFactory;
  * Stores the snapshots of one group in files. The file with the highest number in its name is the
  * current snapshot. A file gets its final name only when it is durable, and older snapshots are
  * removed after that.
+ *
+ * <p>This object's monitor orders the changes of files, and is held over syncs. So the methods that
+ * the loop calls never take it; {@link #transferable} and {@link #hold} take only {@link
+ * #offerLock}.
  */
 final class FileSnapshotStore implements SnapshotStore {
 
@@ -40,11 +45,14 @@ final class FileSnapshotStore implements SnapshotStore {
     /** The names of the checkpoint files that were on disk when this store was opened. */
     private final List<String> foundCopies = new ArrayList<>();
 
-    private @Nullable PublishedSnapshot current;
+    /** Held to change {@link #current}, {@link #export} or {@link #closed}, and never over I/O. */
+    private final Object offerLock = new Object();
+
+    private volatile @Nullable PublishedSnapshot current;
     private @Nullable IncomingSnapshot reception;
     private volatile @Nullable SnapshotExport export;
 
-    private long lastNumber;
+    private final AtomicLong lastNumber = new AtomicLong();
     private volatile boolean isDamaged;
     private boolean closed;
 
@@ -118,8 +126,8 @@ final class FileSnapshotStore implements SnapshotStore {
                 SnapshotCheck.of(disk, files, group, newest.getValue(), redundancy.isKept());
         current = check.snapshot();
         check.damagedFile().ifPresent(name -> foundDamaged(check.snapshot(), name));
-        lastNumber = newest.getKey();
-        leftovers.addAll(names.headMap(lastNumber).values());
+        lastNumber.set(newest.getKey());
+        leftovers.addAll(names.headMap(newest.getKey()).values());
     }
 
     /** Removes older snapshots that a crash has left. */
@@ -137,7 +145,7 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public synchronized Optional<SnapshotInfo> current() {
+    public Optional<SnapshotInfo> current() {
         return Optional.ofNullable(current).map(PublishedSnapshot::info);
     }
 
@@ -197,7 +205,13 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public synchronized Optional<SnapshotInfo> transferable() {
+    public Optional<SnapshotInfo> transferable() {
+        synchronized (offerLock) {
+            return offer();
+        }
+    }
+
+    private Optional<SnapshotInfo> offer() {
         if (isDamaged) {
             return Optional.empty();
         }
@@ -295,8 +309,7 @@ final class FileSnapshotStore implements SnapshotStore {
         PublishedSnapshot before = replaceCurrent(temporary, info, index);
         if (before != null) {
             try {
-                // Remove the old snapshot outside the lock: deleting large files is slow, and the
-                // engine's event loop needs the lock.
+                // Outside the lock, since deleting large files is slow.
                 before.replaced();
             } catch (IOException e) {
                 // Ignore the failed removal: the new snapshot is current anyway, and the next start
@@ -326,11 +339,15 @@ final class FileSnapshotStore implements SnapshotStore {
             throw e;
         }
         PublishedSnapshot before = current;
-        current = new PublishedSnapshot(disk, files, name, info, index);
-        // The new snapshot still counts as damaged if the old one did, and the two share files.
-        isDamaged &= before != null && !Collections.disjoint(before.copies(), current.copies());
+        PublishedSnapshot published = new PublishedSnapshot(disk, files, name, info, index);
         redundancy.snapshotIs(group, info);
-        Optional.ofNullable(export).ifPresent(SnapshotExport::cancel);
+        synchronized (offerLock) {
+            current = published;
+            // The new snapshot still counts as damaged if the old one did, and the two share files.
+            isDamaged &=
+                    before != null && !Collections.disjoint(before.copies(), published.copies());
+            Optional.ofNullable(export).ifPresent(SnapshotExport::cancel);
+        }
         return before;
     }
 
@@ -352,8 +369,8 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     /** A new number for a snapshot file or a checkpoint copy, higher than all numbers in use. */
-    synchronized long nextNumber() {
-        return ++lastNumber;
+    long nextNumber() {
+        return lastNumber.incrementAndGet();
     }
 
     SnapshotRoom room() {
@@ -379,16 +396,19 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public synchronized Held hold(SnapshotInfo info) throws IOException {
-        checkOpen();
-        SnapshotExport running = export;
-        PublishedSnapshot stream = running == null ? null : running.stream().orElse(null);
-        if (running != null && stream != null && stream.info().equals(info)) {
-            // An active export delays new snapshots. So only reading the exported checkpoint marks
-            // the export as active; holding it does not. See SnapshotExport.isActive.
-            return new HeldSnapshot(this, acquireFile(stream), running::touch);
+    public Held hold(SnapshotInfo info) throws IOException {
+        synchronized (offerLock) {
+            checkOpen();
+            SnapshotExport running = export;
+            PublishedSnapshot stream = running == null ? null : running.stream().orElse(null);
+            if (running != null && stream != null && stream.info().equals(info)) {
+                stream.retain();
+                // An active export delays new snapshots. So only reading the exported checkpoint
+                // marks the export as active; holding it does not. See SnapshotExport.isActive.
+                return new HeldSnapshot(this, stream, running::touch);
+            }
+            return new HeldSnapshot(this, retain(info), () -> {});
         }
-        return new HeldSnapshot(this, acquire(info), () -> {});
     }
 
     @Override
@@ -405,8 +425,23 @@ final class FileSnapshotStore implements SnapshotStore {
         }
     }
 
-    /** Acquires the snapshot that {@code info} describes: the current one, or its exported copy. */
-    private synchronized PublishedSnapshot acquire(SnapshotInfo info) throws IOException {
+    /** Retains a snapshot, and opens its file. */
+    private PublishedSnapshot acquire(SnapshotInfo info) throws IOException {
+        PublishedSnapshot snapshot;
+        synchronized (offerLock) {
+            snapshot = retain(info);
+        }
+        try {
+            openFile(snapshot);
+            return snapshot;
+        } catch (IOException | RuntimeException e) {
+            snapshot.release();
+            throw e;
+        }
+    }
+
+    /** Retains the snapshot that {@code info} describes: the current one, or its exported copy. */
+    private PublishedSnapshot retain(SnapshotInfo info) throws IOException {
         checkOpen();
         PublishedSnapshot snapshot = current;
         SnapshotExport running = export;
@@ -417,13 +452,14 @@ final class FileSnapshotStore implements SnapshotStore {
         if (snapshot == null || !snapshot.info().equals(info)) {
             throw new IOException("the snapshot at " + info.position() + " is no longer there");
         }
-        return acquireFile(snapshot);
+        snapshot.retain();
+        return snapshot;
     }
 
-    private PublishedSnapshot acquireFile(PublishedSnapshot snapshot) throws IOException {
+    /** Opens the file of a retained snapshot. Of all failures, only a missing file is damage. */
+    void openFile(PublishedSnapshot snapshot) throws IOException {
         try {
-            snapshot.acquire();
-            return snapshot;
+            snapshot.open();
         } catch (NoSuchFileException e) {
             throw new IOException(foundDamaged(snapshot, snapshot.name()) + ": it is missing", e);
         }
@@ -452,7 +488,9 @@ final class FileSnapshotStore implements SnapshotStore {
         if (left != null) {
             left.close();
         }
-        closed = true;
+        synchronized (offerLock) {
+            closed = true;
+        }
     }
 
     /** Closes the store, and removes its files, each as soon as nothing reads it. */
@@ -462,8 +500,10 @@ final class FileSnapshotStore implements SnapshotStore {
         disk.remove(SnapshotFormat.receptionName(group));
         PublishedSnapshot last;
         synchronized (this) {
-            last = current;
-            current = null;
+            synchronized (offerLock) {
+                last = current;
+                current = null;
+            }
         }
         if (last != null) {
             last.replaced();

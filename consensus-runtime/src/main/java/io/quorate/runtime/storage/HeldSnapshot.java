@@ -23,7 +23,7 @@ final class HeldSnapshot implements SnapshotStore.Held {
     private long checkedBytes;
     private boolean closed;
 
-    /** Takes over the already acquired {@code snapshot}, and releases it in {@link #close}. */
+    /** Takes over the already retained {@code snapshot}, and releases it in {@link #close}. */
     HeldSnapshot(FileSnapshotStore store, PublishedSnapshot snapshot, Runnable onRead) {
         this.store = store;
         this.snapshot = snapshot;
@@ -36,6 +36,7 @@ final class HeldSnapshot implements SnapshotStore.Held {
             throw new IOException("the snapshot at " + snapshot.info().position() + " is closed");
         }
         onRead.run();
+        store.openFile(snapshot);
         Bytes chunk = readFile(offset, bytesMax);
         if (offset <= checkedBytes && checkedBytes < offset + chunk.size()) {
             chunk.slice((int) (checkedBytes - offset), chunk.size()).update(crc);

@@ -6,7 +6,6 @@ import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,15 +22,18 @@ final class PublishedSnapshot {
     private final Optional<CheckpointIndex> index;
     private final CheckpointFiles files;
 
-    /** The number of readers. Guarded by this. */
+    /** Never held over I/O, unlike this object's monitor, since the loop adds readers. */
+    private final Object readersLock = new Object();
+
+    /** Guarded by {@link #readersLock}. */
     private int readers;
 
-    /** The open file; null without readers. Changed under the lock. */
-    private volatile @Nullable DiskFile file;
+    /** Null without readers, and until one of them opens it. Guarded by this. */
+    private @Nullable DiskFile file;
 
     /**
      * False once the snapshot is replaced, so that the last release deletes its files. Guarded by
-     * this.
+     * {@link #readersLock}.
      */
     private boolean kept = true;
 
@@ -83,24 +85,43 @@ final class PublishedSnapshot {
         return info;
     }
 
-    synchronized void acquire() throws IOException {
-        if (readers == 0) {
-            if (!kept) {
+    /** Adds a reader, who must {@link #release} the snapshot. Does not block. */
+    void retain() throws IOException {
+        synchronized (readersLock) {
+            if (readers == 0 && !kept) {
                 throw new IOException("the snapshot at " + info.position() + " is no longer there");
             }
+            readers++;
+        }
+    }
+
+    /** Opens the file for a reader, unless it is open. */
+    synchronized DiskFile open() throws IOException {
+        if (file == null) {
             file = disk.open(name, false);
         }
-        readers++;
+        return file;
     }
 
     synchronized void release() throws IOException {
-        Invariant.check(
-                readers > 0, "the snapshot at position %d is released too often", info.position());
-        readers--;
-        if (readers == 0) {
-            Objects.requireNonNull(file).close();
-            file = null;
-            removeIfUnused();
+        boolean isUnused;
+        synchronized (readersLock) {
+            Invariant.check(
+                    readers > 0,
+                    "the snapshot at position %d is released too often",
+                    info.position());
+            if (--readers > 0) {
+                return;
+            }
+            isUnused = !kept;
+        }
+        DiskFile open = file;
+        file = null;
+        if (open != null) {
+            open.close();
+        }
+        if (isUnused) {
+            remove();
         }
     }
 
@@ -109,15 +130,18 @@ final class PublishedSnapshot {
      * finished.
      */
     synchronized void replaced() throws IOException {
-        kept = false;
-        removeIfUnused();
+        synchronized (readersLock) {
+            kept = false;
+            if (readers > 0) {
+                return;
+            }
+        }
+        remove();
     }
 
-    private void removeIfUnused() throws IOException {
-        if (!kept && readers == 0) {
-            disk.remove(name);
-            copies().forEach(copy -> files.release(copy.number()));
-        }
+    private void remove() throws IOException {
+        disk.remove(name);
+        copies().forEach(copy -> files.release(copy.number()));
     }
 
     /** Reads a chunk of the state; empty at the end. */
@@ -129,11 +153,7 @@ final class PublishedSnapshot {
         int length = (int) Math.min(bytesMax, info.size() - offset);
         byte[] chunk = new byte[length];
         long at = SnapshotFormat.stateOffset(info.header().size()) + offset;
-        DiskFile open = file;
-        if (open == null) {
-            throw new IOException("the snapshot at " + info.position() + " is closed");
-        }
-        if (open.read(at, ByteBuffer.wrap(chunk)) < length) {
+        if (open().read(at, ByteBuffer.wrap(chunk)) < length) {
             throw new IOException("it has lost its end");
         }
         return Bytes.wrap(chunk);

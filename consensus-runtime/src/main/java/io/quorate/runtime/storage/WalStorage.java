@@ -18,6 +18,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 
 /**
@@ -54,8 +56,7 @@ public final class WalStorage implements Storage {
     /** The open logs. Changed under this object's lock. */
     private final Map<Integer, WalLog> open = new ConcurrentHashMap<>();
 
-    /** Guarded by this. */
-    private final TreeMap<Integer, FileSnapshotStore> snapshots;
+    private final ConcurrentNavigableMap<Integer, FileSnapshotStore> snapshots;
 
     private boolean closed;
 
@@ -72,7 +73,7 @@ public final class WalStorage implements Storage {
         this.files = opened.files();
         this.incarnation = files.manifest().identity().incarnation();
         this.groups = new GroupLogs(opened.groups());
-        this.snapshots = opened.snapshots();
+        this.snapshots = new ConcurrentSkipListMap<>(opened.snapshots());
         this.lane =
                 new CommitLane(
                         lanes,
@@ -239,7 +240,7 @@ public final class WalStorage implements Storage {
     }
 
     @Override
-    public synchronized SnapshotStore snapshots(int group) {
+    public SnapshotStore snapshots(int group) {
         return snapshots.computeIfAbsent(
                 group, key -> FileSnapshotStore.empty(disk, key, files.redundancy()));
     }
@@ -317,7 +318,7 @@ public final class WalStorage implements Storage {
         return groups.find(group);
     }
 
-    synchronized List<FileSnapshotStore> snapshotStores() {
+    List<FileSnapshotStore> snapshotStores() {
         return new ArrayList<>(snapshots.values());
     }
 

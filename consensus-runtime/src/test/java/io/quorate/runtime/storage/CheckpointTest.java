@@ -277,7 +277,7 @@ class CheckpointTest {
         Checkpoint.Part kept = file("a");
         take(store, 1, kept);
         PublishedSnapshot replaced = store.toCheck().orElseThrow();
-        replaced.acquire();
+        replaced.retain();
         take(store, 2, kept);
         Files.writeString(directory.resolve(copies(FileDisk.in(directory)).get(0)), "x");
 
