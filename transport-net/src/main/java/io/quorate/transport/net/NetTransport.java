@@ -39,14 +39,6 @@ public final class NetTransport implements Transport {
     /** How long connections and listeners get to finish when the transport closes. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /**
-     * The parts that exist between start and close.
-     *
-     * @param inbound admits callers, and delivers their envelopes
-     * @param network listens and sends
-     */
-    private record Running(Inbound inbound, Network.Running network) {}
-
     private final TransportContext context;
     private final LocalNode local;
     private final Network network;
@@ -58,7 +50,13 @@ public final class NetTransport implements Transport {
     /** The addresses that the peers had when this transport was created. */
     private final Map<NodeId, String> configured = new HashMap<>();
 
-    private volatile @Nullable Running running;
+    private final Inbound inbound;
+
+    /** Held while the transport starts, which blocks. The loop needs this object's monitor. */
+    private final Object startLock = new Object();
+
+    /** Null before the start, and after the close. */
+    private volatile Network.@Nullable Running running;
 
     /** Whether {@link #start} or {@link #close} has been called, even if that call failed. */
     private boolean used;
@@ -101,6 +99,7 @@ public final class NetTransport implements Transport {
                         network.carriesLargePayloads());
         this.network = network;
         this.tls = tls;
+        this.inbound = new Inbound(local, listeners, links::get);
         this.address = HostPort.parse(context.listenAddress());
         context.peers().forEach(peer -> configured.put(peer.id(), peer.address()));
         updatePeers(context.peers());
@@ -126,22 +125,25 @@ public final class NetTransport implements Transport {
     }
 
     @Override
-    public synchronized void start() {
-        if (used) {
-            throw new IllegalStateException("started or closed before");
+    public void start() {
+        synchronized (startLock) {
+            if (used) {
+                throw new IllegalStateException("started or closed before");
+            }
+            used = true;
+            Network.Running started = network.start(address, inbound);
+            synchronized (this) {
+                running = started;
+                links.values().forEach(link -> link.open(started));
+            }
         }
-        used = true;
-        Inbound inbound = new Inbound(local, listeners, links::get);
-        Network.Running started = network.start(address, inbound);
-        running = new Running(inbound, started);
-        links.values().forEach(link -> link.open(started));
         LOG.info("node {} listens for peers at {}", self(), address());
     }
 
     @Override
     public String address() {
-        Running now = running;
-        return now == null ? context.listenAddress() : now.network.address().toString();
+        Network.Running now = running;
+        return now == null ? context.listenAddress() : now.address().toString();
     }
 
     /**
@@ -209,10 +211,7 @@ public final class NetTransport implements Transport {
         if (link != null) {
             link.close();
         }
-        Running now = running;
-        if (now != null) {
-            now.inbound.disconnect(id);
-        }
+        inbound.disconnect(id);
     }
 
     private void connect(NodeId id, String where) {
@@ -220,9 +219,9 @@ public final class NetTransport implements Transport {
         if (known == null) {
             Link link = new Link(id, where, configured.get(id));
             links.put(id, link);
-            Running now = running;
+            Network.Running now = running;
             if (now != null) {
-                link.open(now.network);
+                link.open(now);
             }
         } else if (!known.listed().equals(where)) {
             known.moveTo(where);
@@ -238,12 +237,14 @@ public final class NetTransport implements Transport {
 
     @Override
     public void close() {
-        Running stopping;
-        synchronized (this) {
+        Network.Running stopping;
+        synchronized (startLock) {
             used = true;
-            closed = true;
-            stopping = running;
-            running = null;
+            synchronized (this) {
+                closed = true;
+                stopping = running;
+                running = null;
+            }
         }
         if (stopping == null) {
             return;
@@ -251,9 +252,9 @@ public final class NetTransport implements Transport {
         long now = System.nanoTime();
         long graceDeadline = now + GRACE_NANOS;
         Link.close(links.values(), graceDeadline);
-        stopping.network.stop(graceDeadline);
+        stopping.stop(graceDeadline);
         listeners.close(graceDeadline);
-        stopping.network.close(now + CLOSE_NANOS);
+        stopping.close(now + CLOSE_NANOS);
         LOG.info("node {} has stopped listening for peers", self());
     }
 }
