@@ -120,7 +120,9 @@ final class GrpcCall implements Call {
                 || unread.reserveAnySize(reply.getSerializedSize()).isPresent()) {
             return false;
         }
-        write(longMessages.standIn(whole.bytes(), (int) whole.size(), spooled::close));
+        write(
+                longMessages.standIn(
+                        whole.bytes(), (int) whole.size(), spooled.thread(), spooled::close));
         if (hasEnded) {
             longMessages.onCallEnded();
         }

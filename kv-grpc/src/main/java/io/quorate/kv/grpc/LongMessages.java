@@ -12,6 +12,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.ReferenceCountUtil;
@@ -26,7 +27,9 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,12 +73,13 @@ public final class LongMessages {
     /**
      * Returns the stand-in that the call must send next.
      *
-     * @param message read on the event loop; if that fails, the stream is reset
+     * @param message if reading it fails, the stream is reset
+     * @param reader reads the message, which may block
      * @param onEnd runs once the message is no longer read
      */
-    public Message standIn(InputStream message, int size, Runnable onEnd) {
+    public Message standIn(InputStream message, int size, Executor reader, Runnable onEnd) {
         UUID id = UUID.randomUUID();
-        replacer.waiting.put(id, new Payload(replacer.grpc, stream, message, size, onEnd));
+        replacer.waiting.put(id, new Payload(replacer.grpc, stream, message, size, reader, onEnd));
         ByteBuffer bytes = ByteBuffer.allocate(STAND_IN_BYTES).position(STAND_IN_BYTES - ID_BYTES);
         bytes.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
         return BytesValue.of(ByteString.copyFrom(bytes.array()));
@@ -131,7 +135,13 @@ public final class LongMessages {
         private final int stream;
         private final InputStream bytes;
         private final Runnable onEnd;
+        private final Executor reader;
         private int bytesLeft;
+
+        /** What was read and is not written yet. */
+        private ByteBuf piece = Unpooled.EMPTY_BUFFER;
+
+        private boolean isReading;
         private @Nullable ChannelPromise written;
 
         Payload(
@@ -139,7 +149,9 @@ public final class LongMessages {
                 int stream,
                 InputStream message,
                 int size,
+                Executor reader,
                 Runnable onEnd) {
+            this.reader = reader;
             byte[] prefix = ByteBuffer.allocate(PREFIX_BYTES).putInt(1, size).array();
             this.grpc = grpc;
             this.stream = stream;
@@ -165,20 +177,64 @@ public final class LongMessages {
 
         @Override
         public void write(ChannelHandlerContext context, int allowedBytes) {
-            byte[] piece = new byte[Math.min(PIECE_BYTES, Math.min(bytesLeft, allowedBytes))];
+            if (!piece.isReadable()) {
+                readNextPiece(context);
+                return;
+            }
+            ByteBuf data = piece.readRetainedSlice(Math.min(piece.readableBytes(), allowedBytes));
+            bytesLeft -= data.readableBytes();
+            ChannelPromise promise =
+                    bytesLeft == 0 ? Objects.requireNonNull(written) : context.newPromise();
+            grpc.encoder().frameWriter().writeData(context, stream, data, 0, false, promise);
+        }
+
+        /**
+         * Netty asks for data as long as the stream's window is open, so it is closed meanwhile.
+         */
+        private void readNextPiece(ChannelHandlerContext context) {
+            if (isReading) {
+                throw new IllegalStateException("the client has exceeded the largest window");
+            }
+            isReading = true;
+            changeWindow(-Integer.MAX_VALUE);
+            int size = Math.min(PIECE_BYTES, bytesLeft);
+            CompletableFuture.supplyAsync(() -> read(size), reader)
+                    .thenAcceptAsync(read -> resume(context, read), context.executor())
+                    .exceptionally(
+                            failure -> {
+                                error(context, failure);
+                                return null;
+                            });
+        }
+
+        private byte[] read(int size) {
             try {
-                if (bytes.readNBytes(piece, 0, piece.length) < piece.length) {
+                byte[] read = new byte[size];
+                if (bytes.readNBytes(read, 0, size) < size) {
                     throw new EOFException("the message is shorter than announced");
                 }
+                return read;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            bytesLeft -= piece.length;
-            ChannelPromise promise =
-                    bytesLeft == 0 ? Objects.requireNonNull(written) : context.newPromise();
-            grpc.encoder()
-                    .frameWriter()
-                    .writeData(context, stream, Unpooled.wrappedBuffer(piece), 0, false, promise);
+        }
+
+        private void resume(ChannelHandlerContext context, byte[] read) {
+            piece = Unpooled.wrappedBuffer(read);
+            isReading = false;
+            changeWindow(Integer.MAX_VALUE);
+            context.channel().flush();
+        }
+
+        private void changeWindow(int change) {
+            Http2Stream open = grpc.connection().stream(stream);
+            try {
+                if (open != null) {
+                    grpc.encoder().flowController().incrementWindowSize(open, change);
+                }
+            } catch (Http2Exception e) {
+                throw new IllegalStateException(e);
+            }
         }
 
         /** gRPC resets the stream of a write that has failed. */

@@ -16,6 +16,7 @@ import io.quorate.kv.protocol.KvCaller;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -164,24 +165,40 @@ final class JsonCall implements Call {
             nextWrite();
             return;
         }
+        spooled.thread()
+                .execute(
+                        () -> {
+                            Optional<String> piece = nextPiece(json);
+                            onEventLoop(() -> writePiece(piece, () -> writeRest(json, spooled)));
+                        });
+    }
+
+    /** Empty if the spool has dropped the reply. */
+    private static Optional<String> nextPiece(LongJson json) {
         try {
-            String piece = json.next();
-            if (unread.reserveAnySize(piece.length()).isPresent()) {
-                throw new IOException("the node has no memory for the next piece");
-            }
-            stream(piece)
-                    .addListener(
-                            written -> {
-                                unread.releaseAll();
-                                if (!written.isSuccess()) {
-                                    exchange.abort();
-                                }
-                                onEventLoop(() -> writeRest(json, spooled));
-                            });
+            return Optional.of(json.next());
         } catch (IOException e) {
-            exchange.abort();
-            writeRest(json, spooled);
+            return Optional.empty();
         }
+    }
+
+    private void writePiece(Optional<String> piece, Runnable next) {
+        if (hasEnded
+                || piece.isEmpty()
+                || unread.reserveAnySize(piece.get().length()).isPresent()) {
+            exchange.abort();
+            next.run();
+            return;
+        }
+        stream(piece.get())
+                .addListener(
+                        written -> {
+                            unread.releaseAll();
+                            if (!written.isSuccess()) {
+                                exchange.abort();
+                            }
+                            onEventLoop(next);
+                        });
     }
 
     private void inTurn(Runnable write) {

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,19 +74,17 @@ final class LargeRevisions {
 
         private void read(Place from) {
             routes.readAtPlace(new Request.Events(watcher.span, from, watcher.form.wantsPrevious()))
-                    .thenAcceptAsync(this::accept, loop)
+                    .thenApply(result -> Errors.unlessRefused(result, Result.Events.class))
+                    .thenComposeAsync(page -> add(page.changes()).thenApply(added -> page), loop)
+                    .thenAcceptAsync(this::goOnAfter, loop)
                     .whenCompleteAsync(
                             Failures.reporting((nothing, failure) -> cancelOn(failure)), loop);
         }
 
-        private void accept(Result result) {
+        private void goOnAfter(Result.Events page) {
             if (watcher.state == Watcher.State.ENDED) {
                 end();
-                return;
-            }
-            Result.Events page = Errors.unlessRefused(result, Result.Events.class);
-            add(page.changes());
-            if (page.next().number() > 0 || page.next().lastRevision() < lastRevision) {
+            } else if (page.next().number() > 0 || page.next().lastRevision() < lastRevision) {
                 read(page.next());
             } else {
                 watcher.next = page.next().revision();
@@ -95,7 +94,8 @@ final class LargeRevisions {
             }
         }
 
-        private void add(List<Result.Change> changes) {
+        private CompletableFuture<Void> add(List<Result.Change> changes) {
+            CompletableFuture<Void> added = CompletableFuture.completedFuture(null);
             List<Event> open = new ArrayList<>();
             for (Result.Change change : changes) {
                 Event event = new SpanEvents.Shared(change).full;
@@ -104,21 +104,24 @@ final class LargeRevisions {
                 }
                 int bytes = event.getSerializedSize();
                 if (pieces.isEmpty() || watcher.form.endsFragment(pieces.getLast().bytes + bytes)) {
-                    flush(open);
+                    added = flush(open, added);
                     pieces.add(new Piece(watcher.stream.openReply()));
                 }
                 open.add(event);
                 pieces.getLast().bytes += bytes;
                 newestRevision = change.entry().modRevision();
             }
-            flush(open);
+            return flush(open, added);
         }
 
-        private void flush(List<Event> open) {
-            if (!open.isEmpty()) {
-                pieces.getLast().events.add(open);
-                open.clear();
+        private CompletableFuture<Void> flush(List<Event> open, CompletableFuture<Void> before) {
+            if (open.isEmpty()) {
+                return before;
             }
+            Piece piece = pieces.getLast();
+            List<Event> events = List.copyOf(open);
+            open.clear();
+            return before.thenCompose(done -> piece.events.add(events));
         }
 
         private void send() {

@@ -103,21 +103,32 @@ final class LeaseCalls {
                 .thenCompose(
                         found -> {
                             Result.Lease lease = found.orElse(Result.Lease.of(id, -1, 0));
-                            keys.add(lease.keys().stream().map(Messages::proto).toList());
-                            if (lease.nextKey().isPresent()) {
-                                return inspect(id, lease.nextKey(), keys);
-                            }
-                            LeaseTimeToLiveResponse.Builder response =
-                                    LeaseTimeToLiveResponse.newBuilder()
-                                            .setHeader(revisions.header())
-                                            .setID(id)
-                                            .setTTL(lease.secondsLeft())
-                                            .setGrantedTTL(lease.seconds());
-                            if (found.isPresent()) {
-                                keys.addTo(response, response::addAllKeys);
-                            }
-                            return CompletableFuture.completedFuture(response.build());
+                            return keys.add(lease.keys().stream().map(Messages::proto).toList())
+                                    .thenCompose(
+                                            added ->
+                                                    lease.nextKey().isPresent()
+                                                            ? inspect(id, lease.nextKey(), keys)
+                                                            : CompletableFuture.completedFuture(
+                                                                    timeToLive(
+                                                                            id,
+                                                                            lease,
+                                                                            found.isPresent(),
+                                                                            keys)));
                         });
+    }
+
+    private LeaseTimeToLiveResponse timeToLive(
+            long id, Result.Lease lease, boolean exists, ReplyItems<ByteString> keys) {
+        LeaseTimeToLiveResponse.Builder response =
+                LeaseTimeToLiveResponse.newBuilder()
+                        .setHeader(revisions.header())
+                        .setID(id)
+                        .setTTL(lease.secondsLeft())
+                        .setGrantedTTL(lease.seconds());
+        if (exists) {
+            keys.addTo(response, response::addAllKeys);
+        }
+        return response.build();
     }
 
     CompletableFuture<LeaseLeasesResponse> list(SpooledReply spooled) {
@@ -135,17 +146,23 @@ final class LeaseCalls {
                         result -> {
                             Result.LeaseIds page =
                                     Errors.unlessRefused(result, Result.LeaseIds.class);
-                            leases.add(page.ids().stream().map(LeaseCalls::status).toList());
                             long next =
                                     page.hasMore() ? page.ids().get(page.ids().size() - 1) + 1 : 0;
-                            if (next != 0) {
-                                return list(next, leases);
-                            }
-                            LeaseLeasesResponse.Builder response =
-                                    LeaseLeasesResponse.newBuilder().setHeader(revisions.header());
-                            leases.addTo(response, response::addAllLeases);
-                            return CompletableFuture.completedFuture(response.build());
+                            return leases.add(page.ids().stream().map(LeaseCalls::status).toList())
+                                    .thenCompose(
+                                            added ->
+                                                    next != 0
+                                                            ? list(next, leases)
+                                                            : CompletableFuture.completedFuture(
+                                                                    listOf(leases)));
                         });
+    }
+
+    private LeaseLeasesResponse listOf(ReplyItems<LeaseStatus> leases) {
+        LeaseLeasesResponse.Builder response =
+                LeaseLeasesResponse.newBuilder().setHeader(revisions.header());
+        leases.addTo(response, response::addAllLeases);
+        return response.build();
     }
 
     private static LeaseStatus status(long id) {

@@ -111,13 +111,17 @@ final class LongReads {
         void add(Result.Part part) {
             count += part.count();
             matches += part.matches();
-            if (sort == null) {
-                take(part.entries());
-            } else {
-                sort.add(part.entries());
-            }
+            CompletableFuture<Void> added =
+                    sort == null ? out.add(take(part.entries())) : sort.add(part.entries());
+            added.thenRun(() -> goOnAfter(part))
+                    .whenComplete((nothing, failure) -> failWith(failure, result));
+        }
+
+        private void goOnAfter(Result.Part part) {
             if (part.next().isEmpty() && sort != null) {
-                finishAfter(sort.finish(this::take).thenApply(sorted -> 0L));
+                finishAfter(
+                        sort.finish(entries -> out.addOnSpoolThread(take(entries)))
+                                .thenApply(sorted -> 0L));
             } else if (part.next().isEmpty()) {
                 finish(0);
             } else if (selection.isSettledBy(matches)) {
@@ -131,7 +135,7 @@ final class LongReads {
             }
         }
 
-        private void take(List<Entry> entries) {
+        private List<KeyValue> take(List<Entry> entries) {
             boolean hasValues = selection.detail() == Selection.Detail.VALUES;
             List<KeyValue> some = new ArrayList<>(entries.size());
             for (Entry entry : entries) {
@@ -141,7 +145,7 @@ final class LongReads {
                     taken++;
                 }
             }
-            out.add(some);
+            return some;
         }
 
         /**

@@ -66,7 +66,7 @@ final class ReplicatedStore implements EtcdStore {
                 new LongReads(
                         routes,
                         new RangeCounts(loops.scans(), routes::readAtPlace),
-                        new Sorts(loops.scans(), buffers));
+                        new Sorts(buffers));
         this.keys =
                 new KvCalls(
                         routes,

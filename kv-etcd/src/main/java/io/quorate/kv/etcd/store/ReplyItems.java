@@ -1,8 +1,10 @@
 package io.quorate.kv.etcd.store;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +32,41 @@ final class ReplyItems<T> {
         this.field = field;
     }
 
-    /** Appends items, or throws an {@link EtcdException} if there is no room for them. */
-    void add(List<T> items) {
+    /**
+     * Appends items without blocking. The next call must wait for the result. Fails with an {@link
+     * EtcdException} if there is no room for them.
+     */
+    CompletableFuture<Void> add(List<T> items) {
+        long heapBytes = count(items);
+        if (spooled == null && memory.tryHoldAtOnce(heapBytes)) {
+            hold(items, heapBytes);
+            return CompletableFuture.completedFuture(null);
+        }
+        return CompletableFuture.runAsync(() -> place(items, heapBytes), memory.spooled().thread());
+    }
+
+    void addOnSpoolThread(List<T> items) {
+        place(items, count(items));
+    }
+
+    /** Counts items toward the size of the reply, and returns the heap that they take. */
+    private long count(List<T> items) {
         long bytes = 0;
         for (T item : items) {
             bytes += SpooledList.encodedSize(field, item);
         }
         memory.countItems(bytes);
-        long heapBytes = bytes + (long) OVERHEAD_BYTES * items.size();
+        return bytes + (long) OVERHEAD_BYTES * items.size();
+    }
+
+    private void hold(List<T> items, long heapBytes) {
+        held.addAll(items);
+        heldBytes += heapBytes;
+    }
+
+    private void place(List<T> items, long heapBytes) {
         if (spooled == null && memory.tryHold(heapBytes)) {
-            held.addAll(items);
-            heldBytes += heapBytes;
+            hold(items, heapBytes);
             return;
         }
         if (spooled == null) {

@@ -64,18 +64,30 @@ final class ReplyMemory {
         return spooled;
     }
 
+    /** Counts more bytes on the heap if that needs no look at the disk. */
+    boolean tryHoldAtOnce(long bytes) {
+        boolean isHeld = prefersHeap(bytes) && share.tryAdd(bytes);
+        if (isHeld) {
+            heapBytes += bytes;
+        }
+        return isHeld;
+    }
+
+    private boolean prefersHeap(long bytes) {
+        return bytes <= 0
+                || heapBytes + bytes <= SMALL_BYTES
+                || (heapBytes + bytes <= heapBytesMax
+                        && buffers.heldBytes() + bytes <= buffers.bytesMax() / 2);
+    }
+
     /**
      * Counts more bytes on the heap, or returns false if they should go to the spool. Throws an
-     * {@link EtcdException} if neither has room.
+     * {@link EtcdException} if neither has room. Only on the spool's thread.
      */
     boolean tryHold(long bytes) {
-        boolean prefersHeap =
-                bytes <= 0
-                        || heapBytes + bytes <= SMALL_BYTES
-                        || (heapBytes + bytes <= heapBytesMax
-                                && buffers.heldBytes() + bytes <= buffers.bytesMax() / 2);
+
         // A list cannot come back from the spool, so the heap goes first if it may have more room.
-        if (!prefersHeap && spooled.hasRoom(buffers.bytesMax())) {
+        if (!prefersHeap(bytes) && spooled.hasRoom(buffers.bytesMax())) {
             return false;
         }
         if (!share.tryAdd(bytes)) {

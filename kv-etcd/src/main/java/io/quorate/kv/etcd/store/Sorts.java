@@ -6,7 +6,6 @@ import io.quorate.kv.etcd.program.Selection;
 import io.quorate.kv.etcd.v3.KeyValue;
 import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.protocol.BufferLimit;
-import io.quorate.kv.protocol.batch.CallLoop;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -46,14 +46,12 @@ final class Sorts {
     /** The first entry of a run that is not merged yet. */
     private record Head(Entry entry, SpooledList.Reader rest) {}
 
-    private final CallLoop loop;
     private final long mergeBytesMax;
 
-    /** Merges take turns, so that their memory is that of one. Used only on the loop. */
+    /** Merges take turns, so that their memory is that of one. Used only on the spool's thread. */
     private final Deque<Runnable> merges = new ArrayDeque<>();
 
-    Sorts(CallLoop loop, BufferLimit buffers) {
-        this.loop = loop;
+    Sorts(BufferLimit buffers) {
         this.mergeBytesMax = ReplyMemory.usualBytes(buffers);
     }
 
@@ -61,11 +59,15 @@ final class Sorts {
         return ReplyItems.OVERHEAD_BYTES + (long) entry.bytes();
     }
 
-    /** The entries of one read. Its methods throw an {@link EtcdException} if room runs out. */
+    /**
+     * The entries of one read. It works on the spool's thread, and fails with an {@link
+     * EtcdException} if room runs out.
+     */
     final class Sort {
         private final Comparator<Entry> order;
         private final long limit;
         private final ReplyMemory memory;
+        private final Executor loop;
         private final List<Entry> held = new ArrayList<>();
         private final Deque<Run> runs = new ArrayDeque<>();
         private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -75,9 +77,14 @@ final class Sorts {
             this.order = selection.order();
             this.limit = selection.limit() == 0 ? Long.MAX_VALUE : selection.limit();
             this.memory = memory;
+            this.loop = memory.spooled().thread();
         }
 
-        void add(List<Entry> entries) {
+        CompletableFuture<Void> add(List<Entry> entries) {
+            return CompletableFuture.runAsync(() -> hold(entries), loop);
+        }
+
+        private void hold(List<Entry> entries) {
             long growth = 0;
             for (Entry entry : entries) {
                 // A copy, since the entry would keep the whole reply of the program alive.
@@ -112,14 +119,18 @@ final class Sorts {
 
         /** Passes on the first entries up to the limit, in their order. */
         CompletableFuture<Void> finish(Consumer<List<Entry>> out) {
+            return CompletableFuture.runAsync(() -> drainOrMerge(out), loop)
+                    .thenCompose(begun -> done);
+        }
+
+        private void drainOrMerge(Consumer<List<Entry>> out) {
             if (runs.isEmpty()) {
                 drainTo(out);
                 done.complete(null);
             } else {
                 spill();
-                loop.execute(() -> awaitTurn(out));
+                awaitTurn(out);
             }
-            return done;
         }
 
         private void awaitTurn(Consumer<List<Entry>> out) {

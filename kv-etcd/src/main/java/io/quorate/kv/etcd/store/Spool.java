@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,11 @@ public final class Spool implements AutoCloseable {
     /** Begins a reply, which the caller must close. */
     public SpooledReply openReply() {
         return new SpooledReply(this);
+    }
+
+    /** The one thread that may wait for the file. */
+    Executor thread() {
+        return loop;
     }
 
     BufferLimit limit() {

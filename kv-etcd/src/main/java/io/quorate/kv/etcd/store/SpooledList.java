@@ -26,8 +26,8 @@ public final class SpooledList {
     private final int field;
     private int[] blocks = new int[1];
     private int blockCount;
-    private long size;
-    private boolean isClosed;
+    private volatile long size;
+    private volatile boolean isClosed;
 
     SpooledList(Spool spool, BufferLimit.Share share, int field) {
         this.spool = spool;
@@ -40,7 +40,7 @@ public final class SpooledList {
     }
 
     /** The size of the encoded items. */
-    synchronized long size() {
+    long size() {
         return size;
     }
 
@@ -92,8 +92,9 @@ public final class SpooledList {
             blocks = blockCount < blocks.length ? blocks : Arrays.copyOf(blocks, 2 * blockCount);
             blocks[blockCount++] = block;
         }
-        int count = spool.file().write(within(size, bytes, offset, length), positionOf(size));
-        size += count;
+        long end = size;
+        int count = spool.file().write(within(end, bytes, offset, length), positionOf(end));
+        size = end + count;
         return count;
     }
 
@@ -165,8 +166,13 @@ public final class SpooledList {
         }
     }
 
-    synchronized void close() {
+    /** Does not wait for a read or write that is under way. */
+    void close() {
         isClosed = true;
+        spool.thread().execute(this::freeBlocks);
+    }
+
+    private synchronized void freeBlocks() {
         share.add(-(long) blockCount * Spool.BLOCK_BYTES);
         while (blockCount > 0) {
             spool.free(blocks[--blockCount]);

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,11 @@ public final class SpooledReply implements AutoCloseable {
 
     SpooledReply(@Nullable Spool spool) {
         this.spool = spool;
+    }
+
+    /** The thread on which the lists must be written and read. */
+    public Executor thread() {
+        return spool == null ? Runnable::run : spool.thread();
     }
 
     boolean hasRoom(long bytes) {
