@@ -28,8 +28,11 @@ import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvTls;
+import io.quorate.kv.protocol.LoadedTls;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A client's channel to one node. */
@@ -107,17 +110,26 @@ final class GrpcConnection implements KvConnection {
         }
     }
 
-    private static ChannelCredentials credentials(KvTls tls) {
-        return NettySslContextChannelCredentials.create(ReloadingSslContext.forClient(tls));
+    /** The event loop must not read files, so the resolver's thread reloads those of TLS. */
+    private static NettyChannelBuilder withTls(String target, KvTls tls) {
+        Supplier<LoadedTls> reloading = tls.contents();
+        AtomicReference<LoadedTls> newest = new AtomicReference<>(reloading.get());
+        ChannelCredentials credentials =
+                NettySslContextChannelCredentials.create(
+                        ReloadingSslContext.forClient(tls.from(newest::get)));
+        return NettyChannelBuilder.forTarget(target, credentials)
+                .setNameResolverArg(HostResolver.PREPARATION, () -> newest.set(reloading.get()));
     }
 
     private static ManagedChannel connect(String endpoint, KvSecurity security, EventLoop loop) {
         try {
-            ChannelCredentials credentials =
-                    security.tls()
-                            .map(GrpcConnection::credentials)
-                            .orElseGet(InsecureChannelCredentials::create);
-            return NettyChannelBuilder.forTarget(HostResolver.target(endpoint), credentials)
+            String target = HostResolver.target(endpoint);
+            return security.tls()
+                    .map(tls -> withTls(target, tls))
+                    .orElseGet(
+                            () ->
+                                    NettyChannelBuilder.forTarget(
+                                            target, InsecureChannelCredentials.create()))
                     .eventLoopGroup(loop)
                     .channelType(EventLoops.channelType())
                     .maxInboundMessageSize(MESSAGE_BYTES_MAX)

@@ -16,6 +16,7 @@ import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,11 @@ import org.jspecify.annotations.Nullable;
  * connection attempt simply fails.
  */
 final class HostResolver extends NameResolver {
+
+    /**
+     * Work that may block, and that runs before each resolution, which follows a lost connection.
+     */
+    static final Args.Key<Runnable> PREPARATION = Args.Key.create("preparation");
 
     private static final String SCHEME = "quorate-node";
 
@@ -90,6 +96,7 @@ final class HostResolver extends NameResolver {
             resolving = true;
             threads.execute(
                     () -> {
+                        Optional.ofNullable(args.getArg(PREPARATION)).ifPresent(Runnable::run);
                         List<EquivalentAddressGroup> found = addresses();
                         args.getSynchronizationContext().execute(() -> publish(found));
                     });

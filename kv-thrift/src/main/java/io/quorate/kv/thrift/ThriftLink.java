@@ -26,12 +26,14 @@ import io.quorate.kv.v1.PingRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TMessage;
@@ -115,17 +117,25 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         return closeFuture.isDone();
     }
 
+    /** An address of the node, and the engine for a connection to it, which may have read files. */
+    private record Target(InetAddress address, @Nullable SSLEngine engine) {}
+
     private void resolve() {
         try {
-            InetAddress[] found = InetAddress.getAllByName(node.host());
+            List<Target> found =
+                    Stream.of(InetAddress.getAllByName(node.host()))
+                            .map(address -> new Target(address, tls == null ? null : tls.get()))
+                            .toList();
             execute(() -> connect(found, 0));
         } catch (UnknownHostException e) {
             execute(() -> closeWith("the host '" + node.host() + "' is not known"));
+        } catch (RuntimeException e) {
+            execute(() -> closeWith(String.valueOf(e.getMessage())));
         }
     }
 
     /** Tries the addresses in order, until one accepts the connection. */
-    private void connect(InetAddress[] addresses, int next) {
+    private void connect(List<Target> addresses, int next) {
         if (isClosed()) {
             return;
         }
@@ -140,10 +150,10 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                                 new ChannelInitializer<SocketChannel>() {
                                     @Override
                                     protected void initChannel(SocketChannel socket) {
-                                        prepare(socket);
+                                        prepare(socket, addresses.get(next).engine());
                                     }
                                 })
-                        .connect(new InetSocketAddress(addresses[next], node.port()));
+                        .connect(new InetSocketAddress(addresses.get(next).address(), node.port()));
         channel = attempt.channel();
         attempt.addListener(
                 // Switch to the event loop: if no socket can be created, Netty calls this listener
@@ -151,19 +161,19 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                 done -> execute(() -> onConnectResult(attempt, addresses, next)));
     }
 
-    private void onConnectResult(ChannelFuture attempt, InetAddress[] addresses, int last) {
+    private void onConnectResult(ChannelFuture attempt, List<Target> addresses, int last) {
         if (attempt.isSuccess()) {
             secure();
-        } else if (last + 1 < addresses.length) {
+        } else if (last + 1 < addresses.size()) {
             connect(addresses, last + 1);
         } else {
             closeWith(String.valueOf(attempt.cause().getMessage()));
         }
     }
 
-    private void prepare(SocketChannel socket) {
-        if (tls != null) {
-            socket.pipeline().addLast(new SslHandler(tls.get()));
+    private void prepare(SocketChannel socket, @Nullable SSLEngine engine) {
+        if (engine != null) {
+            socket.pipeline().addLast(new SslHandler(engine));
         }
         socket.pipeline()
                 .addLast(
