@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -223,8 +224,10 @@ public final class Rebuild {
      * If this node's state is being rebuilt from another replica's, arranges to delete the file
      * received from that replica once {@code engine} has taken a snapshot that includes the
      * received state.
+     *
+     * @param files runs the deletion
      */
-    public void finishWith(StateMachine machine, ConsensusEngine engine) {
+    public void finishWith(StateMachine machine, ConsensusEngine engine, Executor files) {
         if (machine instanceof RebuiltStateMachine rebuilt) {
             rebuilt.engineStarted();
             long received = position().orElse(0L);
@@ -233,18 +236,18 @@ public final class Rebuild {
             engine.addListener(
                     event -> {
                         if (event.kind() == EngineEvent.Kind.SNAPSHOT_TAKEN) {
-                            doneIf(event.position() >= received);
+                            doneIf(event.position() >= received, files);
                         }
                     });
             rebuilt.onCaughtUp(
-                    () -> engine.snapshot().thenAccept(taken -> doneIf(taken >= received)));
+                    () -> engine.snapshot().thenAccept(taken -> doneIf(taken >= received, files)));
         }
     }
 
-    private synchronized void doneIf(boolean hasOwnSnapshot) {
+    private synchronized void doneIf(boolean hasOwnSnapshot, Executor files) {
         if (hasOwnSnapshot && !finished) {
             finished = true;
-            done();
+            files.execute(this::done);
         }
     }
 

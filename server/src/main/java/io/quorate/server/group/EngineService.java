@@ -10,6 +10,7 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.StopSignal;
 import io.quorate.server.log.EventLog;
 import io.quorate.server.program.MissingPrograms;
+import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ final class EngineService implements NodeService {
 
     private final MissingPrograms programs;
     private final StopSignal stop;
+    private final Scheduler scheduler;
 
     EngineService(
             GroupHome home,
@@ -36,7 +38,9 @@ final class EngineService implements NodeService {
             Optional<Group> group,
             Optional<StateMachine> machine,
             MissingPrograms programs,
-            StopSignal stop) {
+            StopSignal stop,
+            Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.rebuild = new Rebuild(home.folder());
         this.machine = machine;
         this.engine = engine;
@@ -60,7 +64,7 @@ final class EngineService implements NodeService {
                     }
                 });
         group.ifPresentOrElse(Group::start, engine::start);
-        machine.ifPresent(started -> rebuild.finishWith(started, engine));
+        machine.ifPresent(started -> rebuild.finishWith(started, engine, scheduler::blocking));
     }
 
     /**
