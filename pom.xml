@@ -137,11 +137,15 @@
     <!-- The last compiler of these JVMs and of the processes that they start: the first one suits
       short tests, the fourth long computations. -->
     <test.compiler>1</test.compiler>
+    <!-- Whether the tests enforce ARCHITECTURE.md's table of threads; needs test-support. -->
+    <test.threads>false</test.threads>
     <!-- Less inlining halves the time of simulations, which end before full inlining pays off. -->
     <test.jvm>-Xms256m -Xmx1g -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler}
       -XX:MaxInlineLevel=6 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -Djunit.jupiter.extensions.autodetection.enabled=${test.threads}
+      -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading
       -Xlog:disable -Xlog:all=warning:stderr</test.jvm>
   </properties>
 
@@ -539,6 +543,16 @@
         <groupId>net.bytebuddy</groupId>
         <artifactId>byte-buddy</artifactId>
         <version>${bytebuddy.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy-agent</artifactId>
+        <version>${bytebuddy.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
