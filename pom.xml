@@ -139,12 +139,14 @@
     <test.compiler>1</test.compiler>
     <!-- Whether the tests enforce ARCHITECTURE.md's table of threads; needs test-support. -->
     <test.threads>false</test.threads>
+    <test.tmp>${java.io.tmpdir}</test.tmp>
     <!-- Less inlining halves the time of simulations, which end before full inlining pays off. -->
     <test.jvm>-Xms256m -Xmx1g -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler}
       -XX:MaxInlineLevel=6 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Djunit.jupiter.extensions.autodetection.enabled=${test.threads}
+      -XX:ReservedCodeCacheSize=240m -Djava.io.tmpdir=${test.tmp}
       -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading
       -Xlog:disable -Xlog:all=warning:stderr</test.jvm>
   </properties>
@@ -926,6 +928,7 @@
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
                 <systemPropertyVariables>
+                  <quorate.soak>true</quorate.soak>
                   <quorate.raft.worlds>20000</quorate.raft.worlds>
                   <quorate.paxos.worlds>20000</quorate.paxos.worlds>
                   <quorate.people.worlds>10000</quorate.people.worlds>

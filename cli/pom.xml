@@ -17,6 +17,7 @@
   <properties>
     <!-- Most of its tests wait for nodes. -->
     <test.forks>4</test.forks>
+    <test.threads>true</test.threads>
   </properties>
 
   <dependencies>
@@ -127,6 +128,11 @@
       <groupId>io.quorate</groupId>
       <artifactId>kv-etcd</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

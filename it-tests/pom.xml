@@ -18,6 +18,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Its tests wait for elections and for processes, and no other module runs beside it. -->
     <test.forks>5</test.forks>
+    <test.threads>true</test.threads>
     <it.excluded>**/*SoakIT.java</it.excluded>
     <quorate.bank.kills>1</quorate.bank.kills>
   </properties>
@@ -184,6 +185,11 @@
     <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

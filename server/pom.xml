@@ -17,6 +17,7 @@
   <properties>
     <!-- Most of its tests wait for elections. -->
     <test.forks>4</test.forks>
+    <test.threads>true</test.threads>
     <quorate.server.worlds>30</quorate.server.worlds>
   </properties>
 
@@ -171,6 +172,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>kv-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
