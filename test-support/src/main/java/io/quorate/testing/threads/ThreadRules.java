@@ -30,7 +30,7 @@ final class ThreadRules {
 
     /** Threads that the JDK has named belong to tests. */
     private static final Pattern UNNAMED =
-            Pattern.compile("main|Thread-.*|pool-.*|ForkJoinPool.*|junit-.*");
+            Pattern.compile("main|Thread-.*|pool-.*|ForkJoinPool.*|HttpClient-.*|junit-.*");
 
     private static final int FRAMES_MAX = 14;
 
