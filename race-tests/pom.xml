@@ -95,7 +95,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jvm} -Djdk.attach.allowAttachSelf -XX:+EnableDynamicAgentLoading</argLine>
+          <!-- Verifying the instrumented classes would take seconds. -->
+          <argLine>${test.jvm} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
           <systemPropertyVariables>
             <quorate.schedules.factor>${quorate.schedules.factor}</quorate.schedules.factor>
           </systemPropertyVariables>

@@ -5,7 +5,9 @@ import static io.quorate.races.HappensBefore.NO_SITE;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntConsumer;
 import org.jetbrains.kotlinx.lincheck.runner.LambdaRunner;
 import org.jetbrains.kotlinx.lincheck.strategy.managed.BaseObjectTracker;
@@ -26,28 +28,35 @@ import sun.nio.ch.lincheck.ThreadDescriptor;
 
 /**
  * The strategy by which Lincheck runs the threads of a scenario, one at a time. It differs from
- * Lincheck's own in three ways. Threads switch by {@link Priorities}, and only at locks and at
+ * Lincheck's own in three ways. Threads switch by a {@link Schedule}, and only at locks and
  * accesses that have conflicted in an earlier run. A timed wait never times out, where Lincheck
  * would end it at once and keep the monitor. And it detects data races.
  */
 final class ControlledThreads extends ManagedStrategy {
 
-    private static final int LOCK_SITE = -2;
     private static final TraceContext CODE = LincheckInstrumentation.INSTANCE.getContext();
+
+    /** How the names of the methods begin that change a collection. */
+    private static final List<String> CHANGES =
+            List.of(
+                    "add", "clear", "compute", "merge", "offer", "poll", "pop", "push", "put",
+                    "remove", "replace", "retain", "set", "sort");
+
+    private static final List<String> COPIES = List.of("<init>", "addAll", "copyOf", "putAll");
 
     private final ObjectTracker objects = new BaseObjectTracker();
     private final MonitorTracker monitors = new ModelCheckingMonitorTracker();
     private final ParkingTracker parking = new ModelCheckingParkingTracker(false);
     private final BitSet contested = new BitSet();
     private FieldKind[] fieldKinds = {};
-    private int schedule;
-    private int stepsExpected;
+    private Boolean[] plainCalls = {};
 
     // The following fields belong to one run.
-    private Priorities priorities = new Priorities(0, 0);
+    private Schedule schedule = Schedule.first();
     private HappensBefore order = new HappensBefore();
     private boolean hasThreads;
     private int nextSite = NO_SITE;
+    private int lockSite;
     private Throwable dataRace;
     private Throwable uncaught;
 
@@ -56,9 +65,8 @@ final class ControlledThreads extends ManagedStrategy {
     }
 
     /** Chooses the schedule of the following runs, with what the last run has shown. */
-    void select(int next) {
-        schedule = next;
-        stepsExpected = (stepsExpected + priorities.steps() + 1) / 2;
+    void advance() {
+        schedule = schedule.next();
         contested.or(order.contested());
     }
 
@@ -75,7 +83,7 @@ final class ControlledThreads extends ManagedStrategy {
     @Override
     protected void initializeInvocation() {
         super.initializeInvocation();
-        priorities = new Priorities(schedule, stepsExpected);
+        schedule = schedule.again();
         order = new HappensBefore();
         hasThreads = false;
         dataRace = null;
@@ -83,15 +91,20 @@ final class ControlledThreads extends ManagedStrategy {
     }
 
     @Override
+    protected void onSwitchPoint(int thread) {
+        unblockInterruptedThreads();
+    }
+
+    @Override
     protected boolean shouldSwitch() {
         int site = nextSite;
         nextSite = NO_SITE;
-        if (site == NO_SITE || (site != LOCK_SITE && !contested.get(site))) {
+        if (site == NO_SITE || !contested.get(site)) {
             return false;
         }
         int thread = getThreadScheduler().getCurrentThreadId();
         List<Integer> others = switchableThreads(thread);
-        return !others.isEmpty() && priorities.yields(thread, others);
+        return !others.isEmpty() && schedule.yields(thread, site, others);
     }
 
     @Override
@@ -100,10 +113,10 @@ final class ControlledThreads extends ManagedStrategy {
         if (others.isEmpty()) {
             return -1;
         }
-        int chosen = priorities.highest(others);
+        int chosen = schedule.highest(others);
         if (getThreadScheduler().isLiveLocked(chosen)) {
             // Threads that spin take turns.
-            priorities.demote(chosen);
+            schedule.demote(chosen);
         }
         return chosen;
     }
@@ -138,15 +151,17 @@ final class ControlledThreads extends ManagedStrategy {
 
     @Override
     public void beforeLock(ThreadDescriptor self, int site) {
-        nextSite = LOCK_SITE;
+        nextSite = site;
         super.beforeLock(self, site);
         nextSite = NO_SITE;
+        lockSite = site;
     }
 
     @Override
     public void lock(ThreadDescriptor self, Object monitor) {
+        int site = lockSite;
         super.lock(self, monitor);
-        record(self, thread -> order.locked(thread, monitor));
+        record(self, thread -> order.locked(thread, site, monitor));
     }
 
     @Override
@@ -157,44 +172,51 @@ final class ControlledThreads extends ManagedStrategy {
 
     @Override
     public void wait(ThreadDescriptor self, Object monitor, boolean isTimed) {
-        record(self, thread -> order.unlocked(thread, monitor));
+        Runnable[] onWake = {() -> {}};
+        record(self, thread -> onWake[0] = order.waits(thread, monitor));
         try {
             super.wait(self, monitor, false);
         } finally {
-            record(self, thread -> order.locked(thread, monitor));
+            record(self, thread -> onWake[0].run());
         }
     }
 
     @Override
     public void beforeReadField(
             ThreadDescriptor self, int site, Object object, int field, ResultInterceptor result) {
-        nextSite = site;
-        super.beforeReadField(self, site, object, field, result);
-        record(self, thread -> onField(thread, site, object, field, false));
+        access(self, site, thread -> onField(thread, site, object, field, false));
+        if (object == null) {
+            ignoring(self, () -> Agent.instrument(CODE.getFieldPool().get(field).getClassName()));
+        }
+    }
+
+    @Override
+    public void afterReadField(
+            ThreadDescriptor self, int site, Object object, int field, Object value) {
+        if (object == null || getCollectTrace()) {
+            super.afterReadField(self, site, object, field, value);
+        }
     }
 
     @Override
     public void beforeWriteField(
             ThreadDescriptor self, int site, Object object, Object value, int field) {
-        nextSite = site;
-        super.beforeWriteField(self, site, object, value, field);
-        record(self, thread -> onField(thread, site, object, field, true));
+        access(self, site, thread -> onField(thread, site, object, field, true));
+        if (object != null && getCollectTrace()) {
+            super.beforeWriteField(self, site, object, value, field);
+        }
     }
 
     @Override
     public void beforeReadArrayElement(
             ThreadDescriptor self, int site, Object array, int index, ResultInterceptor result) {
-        nextSite = site;
-        super.beforeReadArrayElement(self, site, array, index, result);
-        record(self, thread -> order.accesses(thread, site, array, 0, false));
+        access(self, site, thread -> order.accesses(thread, site, array, 0, false));
     }
 
     @Override
     public void beforeWriteArrayElement(
             ThreadDescriptor self, int site, Object array, int index, Object value) {
-        nextSite = site;
-        super.beforeWriteArrayElement(self, site, array, index, value);
-        record(self, thread -> order.accesses(thread, site, array, 0, true));
+        access(self, site, thread -> order.accesses(thread, site, array, 0, true));
     }
 
     @Override
@@ -205,24 +227,109 @@ final class ControlledThreads extends ManagedStrategy {
             Object receiver,
             Object[] arguments,
             ResultInterceptor result) {
-        nextSite = site;
-        super.onMethodCall(self, site, method, receiver, arguments, result);
-        nextSite = NO_SITE;
+        if (concernsLincheck(method, receiver)) {
+            nextSite = site;
+            super.onMethodCall(self, site, method, receiver, arguments, result);
+            nextSite = NO_SITE;
+        }
         Object target = receiver == null ? null : atomicTarget(receiver, arguments);
-        if (target != null) {
+        if (target != null && !(target instanceof byte[])) {
             record(self, thread -> onAtomic(thread, site, target, method));
+        } else if (isPlainCollection(receiver)) {
+            access(
+                    self,
+                    site,
+                    thread ->
+                            onCollection(
+                                    thread,
+                                    site,
+                                    receiver,
+                                    CHANGES.stream().anyMatch(nameOf(method)::startsWith)));
+        }
+        if (arguments.length == 1 && isPlainCollection(arguments[0])) {
+            record(
+                    self,
+                    thread -> {
+                        if (isCopy(method)) {
+                            onCollection(thread, site, arguments[0], false);
+                        }
+                    });
+        }
+    }
+
+    @Override
+    public void onMethodCallReturn(
+            ThreadDescriptor self,
+            int method,
+            Object receiver,
+            Object[] arguments,
+            Object value,
+            ResultInterceptor result) {
+        if (concernsLincheck(method, receiver)) {
+            super.onMethodCallReturn(self, method, receiver, arguments, value, result);
+        }
+    }
+
+    @Override
+    public void onMethodCallException(
+            ThreadDescriptor self,
+            int method,
+            Object receiver,
+            Object[] arguments,
+            Throwable thrown,
+            ResultInterceptor result) {
+        if (concernsLincheck(method, receiver)) {
+            super.onMethodCallException(self, method, receiver, arguments, thrown, result);
         }
     }
 
     @Override
     public void afterObjectConstructor(ThreadDescriptor self, Object object, String className) {
-        super.afterObjectConstructor(self, object, className);
-        self.enterIgnoredSection();
-        try {
-            Agent.instrumentBaseOf(object.getClass());
-        } finally {
-            self.leaveIgnoredSection();
+        if (getCollectTrace()) {
+            super.afterObjectConstructor(self, object, className);
         }
+        ignoring(self, () -> Agent.instrumentBaseOf(object.getClass()));
+    }
+
+    @Override
+    public void afterInvokeDynamicObjectCreation(ThreadDescriptor self, Object object) {
+        if (getCollectTrace()) {
+            super.afterInvokeDynamicObjectCreation(self, object);
+        }
+    }
+
+    /** Lincheck needs most calls only for a trace, and refuses files and handles of byte arrays. */
+    private boolean concernsLincheck(int method, Object receiver) {
+        if (receiver instanceof VarHandle) {
+            return !receiver.getClass().getName().contains("ByteArrayAs");
+        }
+        if (method >= plainCalls.length) {
+            plainCalls = Arrays.copyOf(plainCalls, 2 * method + 1);
+        }
+        if (plainCalls[method] == null) {
+            ignoring(
+                    ThreadDescriptor.getCurrentThreadDescriptor(),
+                    () ->
+                            plainCalls[method] =
+                                    isPlain(CODE.getMethodPool().get(method).getClassName()));
+        }
+        return getCollectTrace() || !plainCalls[method];
+    }
+
+    private static boolean isPlain(String type) {
+        return Agent.isUnderTest(type)
+                || (Agent.isPlainUtility(type) && !type.contains("andom"))
+                || type.startsWith("java.lang.String")
+                || type.startsWith("java.nio.file.")
+                || type.equals("java.nio.ByteBuffer");
+    }
+
+    private static boolean isPlainCollection(Object object) {
+        if (!(object instanceof Collection || object instanceof Map || object instanceof BitSet)) {
+            return false;
+        }
+        String type = object.getClass().getName();
+        return Agent.isPlainUtility(type) && !type.startsWith("java.util.Collections$");
     }
 
     /** The object that a call accesses atomically; null for any other call. */
@@ -237,8 +344,17 @@ final class ControlledThreads extends ManagedStrategy {
         return isAtomic ? receiver : null;
     }
 
+    private static String nameOf(int method) {
+        return CODE.getMethodPool().get(method).getMethodName();
+    }
+
+    private static boolean isCopy(int method) {
+        return COPIES.contains(nameOf(method))
+                && CODE.getMethodPool().get(method).getClassName().startsWith("java.util.");
+    }
+
     private void onAtomic(int thread, int site, Object target, int method) {
-        String name = CODE.getMethodPool().get(method).getMethodName();
+        String name = nameOf(method);
         boolean onlyReads = name.startsWith("get") && !name.startsWith("getAnd");
         order.synchronizes(thread, site, target, true, !onlyReads);
     }
@@ -251,15 +367,30 @@ final class ControlledThreads extends ManagedStrategy {
             order.synchronizes(thread, site, owner, !isWrite, isWrite);
         } else if (kind != FieldKind.FINAL) {
             int rival = order.accesses(thread, site, owner, id, isWrite);
-            if (rival != NO_SITE && dataRace == null && kind.forbidsRace()) {
-                dataRace =
-                        new Throwable(
-                                "no lock or volatile field orders the accesses of %s at %s and %s"
-                                        .formatted(
-                                                field.getFieldName(),
-                                                CODE.stackTrace(rival),
-                                                CODE.stackTrace(site)));
+            if (rival != NO_SITE && kind == FieldKind.PRODUCT) {
+                onDataRace(field.getFieldName(), rival, site);
             }
+        }
+    }
+
+    /** A call of a collection counts as one access, since Lincheck does not look into it. */
+    private void onCollection(int thread, int site, Object collection, boolean isWrite) {
+        int rival = order.accesses(thread, site, collection, 0, isWrite);
+        if (rival != NO_SITE
+                && Agent.isOfProduct(CODE.stackTrace(site).getClassName().replace('/', '.'))) {
+            onDataRace("a " + collection.getClass().getName(), rival, site);
+        }
+    }
+
+    private void onDataRace(String variable, int first, int second) {
+        if (dataRace == null) {
+            dataRace =
+                    new Throwable(
+                            "no lock or volatile field orders the accesses of %s at %s and %s"
+                                    .formatted(
+                                            variable,
+                                            CODE.stackTrace(first),
+                                            CODE.stackTrace(second)));
         }
     }
 
@@ -280,18 +411,42 @@ final class ControlledThreads extends ManagedStrategy {
         return fieldKinds[id];
     }
 
-    /** Passes the current thread's number to {@code event}, whose own steps Lincheck ignores. */
+    /**
+     * Lets another thread go first if the schedule says so, and records an access. Lincheck's own
+     * handling would also copy all that static fields refer to, and fails on some of it.
+     */
+    private void access(ThreadDescriptor self, int site, IntConsumer event) {
+        record(
+                self,
+                thread -> {
+                    nextSite = site;
+                    if (!inSilentSection(thread) && shouldSwitch()) {
+                        switchCurrentThread(thread, null);
+                    }
+                    nextSite = NO_SITE;
+                    event.accept(thread);
+                });
+    }
+
+    /** Passes the current thread's number to {@code event}, once there are several threads. */
     private void record(ThreadDescriptor self, IntConsumer event) {
-        nextSite = NO_SITE;
-        if (!hasThreads) {
-            return;
+        if (hasThreads) {
+            ignoring(
+                    self,
+                    () -> {
+                        int thread = getThreadScheduler().getCurrentThreadId();
+                        if (thread >= 0 && !getThreadScheduler().isAborted(thread)) {
+                            event.accept(thread);
+                        }
+                    });
         }
+    }
+
+    /** Runs code whose steps are no part of the scenario. */
+    private static void ignoring(ThreadDescriptor self, Runnable code) {
         self.enterIgnoredSection();
         try {
-            int thread = getThreadScheduler().getCurrentThreadId();
-            if (thread >= 0 && !getThreadScheduler().isAborted(thread)) {
-                event.accept(thread);
-            }
+            code.run();
         } finally {
             self.leaveIgnoredSection();
         }

@@ -1,16 +1,18 @@
 package io.quorate.races;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.kotlinx.lincheck.execution.ExecutionResultKt;
 import org.jetbrains.kotlinx.lincheck.execution.ExecutionScenarioKt;
+import org.jetbrains.kotlinx.lincheck.runner.CompletedInvocationResult;
 import org.jetbrains.kotlinx.lincheck.runner.InvocationResult;
 import org.jetbrains.kotlinx.lincheck.runner.LambdaRunner;
 import org.jetbrains.kotlinx.lincheck.runner.LambdaRunnerKt;
-import org.jetbrains.kotlinx.lincheck.strategy.IncorrectResultsFailure;
-import org.jetbrains.kotlinx.lincheck.strategy.LincheckFailure;
-import org.jetbrains.kotlinx.lincheck.strategy.ManagedDeadlockFailure;
-import org.jetbrains.kotlinx.lincheck.strategy.ManagedLivelockFailure;
+import org.jetbrains.kotlinx.lincheck.runner.ManagedDeadlockInvocationResult;
+import org.jetbrains.kotlinx.lincheck.runner.ManagedLivelockInvocationResult;
+import org.jetbrains.kotlinx.lincheck.runner.UnexpectedExceptionInvocationResult;
 import org.jetbrains.kotlinx.lincheck.strategy.StrategyKt;
 import org.jetbrains.kotlinx.lincheck.strategy.managed.ManagedStrategySettings;
 import org.jetbrains.kotlinx.lincheck.util.ExceptionResult;
@@ -31,7 +33,7 @@ final class Exploration {
     private static final int RECURSION_DEPTH_MAX = 100;
 
     /** A scenario that fails in this many schedules, and passes in none, is simply wrong. */
-    private static final int FAILURES_MAX = 30;
+    private static final int FAILURES_MAX = 20;
 
     /** Lincheck knows the other operations of the atomic classes. */
     private static final ManagedStrategyGuarantee ATOMIC_UPDATES =
@@ -43,16 +45,17 @@ final class Exploration {
     private Exploration() {}
 
     /**
+     * @param isTraced whether a failure lists the steps that led to it, which takes seconds
      * @throws RaceFound if it finds one
      * @throws IllegalStateException if the scenario fails for another reason
      */
-    static void run(int schedules, Runnable scenario) {
+    static void run(int schedules, boolean isTraced, Runnable scenario) {
         LincheckInstrumentation.INSTANCE.ensureClassHierarchyIsTransformed(scenario.getClass());
         Injections.enableThreadLocalEventTracking();
         LambdaRunner<?> runner = LambdaRunnerKt.LambdaRunner(RUN_MILLIS_MAX, scenario);
         try (ControlledThreads threads = new ControlledThreads(runner, settings())) {
             runner.initializeStrategy(threads);
-            explore(schedules, threads);
+            explore(schedules, isTraced, threads);
         } finally {
             Injections.disableThreadLocalEventTracking();
         }
@@ -70,18 +73,22 @@ final class Exploration {
                 List.of(ATOMIC_UPDATES));
     }
 
-    private static void explore(int schedules, ControlledThreads threads) {
+    private static void explore(int schedules, boolean isTraced, ControlledThreads threads) {
         RaceFound found = null;
         boolean hasPassed = false;
         for (int i = 0; i < schedules && (hasPassed || i < FAILURES_MAX); i++) {
-            threads.select(i);
+            threads.advance();
             InvocationResult result = threads.runInvocation();
             if (threads.dataRace() != null) {
-                throw new RaceFound(i, threads.dataRace().getMessage(), threads.dataRace());
+                throw new RaceFound(i, threads.dataRace(), "");
             }
-            RaceFound failure = failureOf(i, result, threads);
-            found = found == null ? failure : found;
-            hasPassed |= failure == null;
+            Throwable failure = threads.uncaught() == null ? failureOf(result) : threads.uncaught();
+            if (failure == null) {
+                hasPassed = true;
+            } else if (found == null) {
+                requireOfScenario(failure);
+                found = new RaceFound(i, failure, isTraced ? traceOf(result, threads) : "");
+            }
             if (hasPassed && found != null) {
                 throw found;
             }
@@ -91,39 +98,48 @@ final class Exploration {
         }
     }
 
-    /** Null if the run has passed. Otherwise Lincheck repeats it, for a trace. */
-    private static RaceFound failureOf(
-            int schedule, InvocationResult result, ControlledThreads threads) {
-        if (threads.uncaught() != null) {
-            return thrown(schedule, "a thread has failed", threads.uncaught());
+    /** Null if the run has passed. */
+    private static Throwable failureOf(InvocationResult result) {
+        if (result instanceof CompletedInvocationResult completed) {
+            Object outcome =
+                    ExecutionResultKt.getParallelResults(completed.getResults()).get(0).get(0);
+            return outcome instanceof ExceptionResult thrown ? thrown.getThrowable() : null;
         }
-        LincheckFailure failure =
+        if (result instanceof ManagedDeadlockInvocationResult
+                || result instanceof ManagedLivelockInvocationResult) {
+            return new AssertionError("the threads hang");
+        }
+        throw new IllegalStateException(
+                "Lincheck has failed: " + result,
+                result instanceof UnexpectedExceptionInvocationResult failed
+                        ? failed.getException()
+                        : null);
+    }
+
+    /** Refuses a failure that comes from the JVM or from Lincheck. */
+    private static void requireOfScenario(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof LinkageError
+                    || cause instanceof VirtualMachineError
+                    || (cause instanceof RuntimeException && isFromLincheck(cause))) {
+                throw new IllegalStateException("the scenario cannot run", failure);
+            }
+        }
+    }
+
+    private static boolean isFromLincheck(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(Injections.class.getName()));
+    }
+
+    /** Has Lincheck repeat the last run, and list its steps. */
+    private static String traceOf(InvocationResult result, ControlledThreads threads) {
+        return Objects.toString(
                 StrategyKt.verify(
                         threads,
                         ExecutionScenarioKt.emptyScenario(),
                         result,
-                        new NoExceptionVerifier());
-        if (failure == null) {
-            return null;
-        }
-        if (failure instanceof ManagedDeadlockFailure
-                || failure instanceof ManagedLivelockFailure) {
-            return new RaceFound(schedule, failure, null);
-        }
-        if (failure instanceof IncorrectResultsFailure
-                && ExecutionResultKt.getParallelResults(failure.getResults()).get(0).get(0)
-                        instanceof ExceptionResult exception) {
-            return thrown(schedule, failure, exception.getThrowable());
-        }
-        throw new IllegalStateException("Lincheck has failed: " + failure);
-    }
-
-    private static RaceFound thrown(int schedule, Object finding, Throwable thrown) {
-        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (cause instanceof LinkageError || cause instanceof VirtualMachineError) {
-                throw new IllegalStateException("the scenario cannot run", thrown);
-            }
-        }
-        return new RaceFound(schedule, finding, thrown);
+                        new NoExceptionVerifier()),
+                "");
     }
 }

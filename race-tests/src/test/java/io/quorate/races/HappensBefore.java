@@ -14,6 +14,7 @@ final class HappensBefore {
     static final int NO_SITE = -1;
 
     private static final int VOLATILES = -1;
+    private static final int MONITOR = -2;
     private static final int[] START = {};
 
     /** The latest access of one thread at one site. */
@@ -29,12 +30,14 @@ final class HappensBefore {
     private static final class History {
         int[] unlocked = START;
         int[] published = START;
+        int holds;
         Access accesses;
     }
 
     private final IdentityHashMap<Object, History> objects = new IdentityHashMap<>();
     private final BitSet contested = new BitSet();
     private int[][] clocks = {{1}};
+    private final BitSet unjoined = new BitSet();
 
     /** The sites of accesses whose order another schedule could change. */
     BitSet contested() {
@@ -45,18 +48,37 @@ final class HappensBefore {
         clocks = Arrays.copyOf(clocks, Math.max(clocks.length, child + 1));
         clocks[child] = release(parent, new int[child + 1]);
         clocks[child][child] = 1;
+        unjoined.set(child);
     }
 
     void joined(int thread, int ended) {
         acquire(thread, clocks[ended]);
+        unjoined.set(ended, thread != 0 && unjoined.get(ended));
     }
 
-    void locked(int thread, Object monitor) {
-        acquire(thread, historyOf(monitor).unlocked);
+    void locked(int thread, int site, Object monitor) {
+        History history = historyOf(monitor);
+        if (history.holds++ == 0) {
+            record(thread, site, history, MONITOR, true);
+        }
+        acquire(thread, history.unlocked);
+    }
+
+    /** Records that a thread waits on a monitor, and returns what it calls when it has woken. */
+    Runnable waits(int thread, Object monitor) {
+        History history = historyOf(monitor);
+        int holds = history.holds;
+        unlocked(thread, monitor);
+        history.holds = 0;
+        return () -> {
+            history.holds = holds;
+            acquire(thread, history.unlocked);
+        };
     }
 
     void unlocked(int thread, Object monitor) {
         History history = historyOf(monitor);
+        history.holds = Math.max(0, history.holds - 1);
         history.unlocked = release(thread, history.unlocked);
     }
 
@@ -78,6 +100,9 @@ final class HappensBefore {
     }
 
     private int record(int thread, int site, History history, int variable, boolean isWrite) {
+        if (unjoined.isEmpty()) {
+            return NO_SITE;
+        }
         int rival = NO_SITE;
         Access own = null;
         for (Access each = history.accesses; each != null; each = each.next) {
@@ -86,8 +111,7 @@ final class HappensBefore {
             }
             if (each.thread == thread) {
                 own = each.site == site ? each : own;
-            } else if ((isWrite || each.isWrite)
-                    && (variable == VOLATILES || !precedes(each, thread))) {
+            } else if ((isWrite || each.isWrite) && (variable < 0 || !precedes(each, thread))) {
                 contested.set(site);
                 contested.set(each.site);
                 rival = each.site;

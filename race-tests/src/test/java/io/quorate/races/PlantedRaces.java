@@ -72,7 +72,7 @@ final class PlantedRaces implements TestTemplateInvocationContextProvider {
                         test.getDeclaredMethod(call.getExecutable().getName()),
                         ReflectionSupport.newInstance(test));
             } catch (RaceFound found) {
-                System.out.println("schedule " + found.schedule() + " " + getDisplayName(0));
+                System.out.println(race.in().getSimpleName() + ", " + found.getMessage());
                 return;
             } finally {
                 Agent.forgetSourceOf(race.in());

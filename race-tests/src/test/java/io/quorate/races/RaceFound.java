@@ -5,23 +5,7 @@ final class RaceFound extends AssertionError {
 
     private static final long serialVersionUID = 1;
 
-    private final int schedule;
-
-    /** Formatted only on demand: a trace takes long, and nobody reads that of a planted race. */
-    private final transient Object finding;
-
-    RaceFound(int schedule, Object finding, Throwable cause) {
-        super(null, cause);
-        this.schedule = schedule;
-        this.finding = finding;
-    }
-
-    int schedule() {
-        return schedule;
-    }
-
-    @Override
-    public String getMessage() {
-        return "in schedule " + schedule + ": " + finding;
+    RaceFound(int schedule, Throwable failure, String trace) {
+        super(("schedule " + schedule + ": " + failure + "\n" + trace).strip(), failure);
     }
 }

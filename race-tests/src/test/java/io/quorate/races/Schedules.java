@@ -1,11 +1,13 @@
 package io.quorate.races;
 
+import io.quorate.testing.mutant.MutantClassLoader;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Runs a scenario under controlled schedules, which are the same in each build. A scenario creates
- * all its objects itself, and does the same in each run of a schedule.
+ * all its objects itself, keeps nothing in static fields, and does the same in each run of a
+ * schedule.
  *
  * <p>Time stands still: {@link System#nanoTime} is constant, and no timed wait, park or join times
  * out, so a lost notification is a deadlock. Fakes must hand over work through locks or volatile
@@ -24,7 +26,11 @@ public final class Schedules {
 
     /** Fails if the scenario throws, hangs, or meets a data race of the product. */
     public static void explore(int schedules, Action scenario) {
-        Exploration.run(schedules * FACTOR, () -> run(scenario));
+        boolean isPlanted = scenario.getClass().getClassLoader() instanceof MutantClassLoader;
+        Exploration.run(
+                schedules * FACTOR,
+                !isPlanted && System.getProperty("notrace") == null,
+                () -> run(scenario));
     }
 
     /** Runs each action on a thread of its own, waits for all, and throws what one has thrown. */
