@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Increments a counter in transactions while nodes are killed and restarted one after the other,
@@ -87,11 +88,13 @@ final class CounterBenchmark {
     /**
      * Starts the nodes and runs the rounds.
      *
+     * @param clients starts the load of increments
      * @throws IllegalStateException if the cluster does not serve, or a client fails
      */
-    Result run(int clients, int rounds) throws IOException, InterruptedException {
+    Result run(Function<Target, Load> clients, int rounds)
+            throws IOException, InterruptedException {
         cluster.start();
-        try (Load load = Load.closed(Target.of(this::increment), clients)) {
+        try (Load load = clients.apply(Target.of(this::increment))) {
             int leaders = 0;
             for (int round = 1; round <= rounds; round++) {
                 leaders += killAndRestart(load, round, rounds) ? 1 : 0;

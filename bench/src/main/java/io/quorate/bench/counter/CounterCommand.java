@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import io.quorate.bench.command.BenchmarkRun;
 import io.quorate.bench.command.Checks;
 import io.quorate.bench.command.KillableServers;
+import io.quorate.bench.load.Load;
 import io.quorate.bench.report.Figures;
 import io.quorate.cli.command.Table;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public final class CounterCommand implements Callable<Integer> {
         try (Closer closer = Closer.create()) {
             return new CounterBenchmark(
                             servers.create(engine, transport, "wal", closer), seed, progress)
-                    .run(clients, rounds);
+                    .run(target -> Load.closed(target, clients), rounds);
         }
     }
 

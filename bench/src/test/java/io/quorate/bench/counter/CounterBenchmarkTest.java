@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Closer;
 import io.quorate.bench.cluster.ServerCluster;
+import io.quorate.bench.load.Load;
+import io.quorate.bench.load.Target;
 import io.quorate.cli.local.LocalClusterConfig;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +33,8 @@ class CounterBenchmarkTest {
                             directory,
                             closer);
             CounterBenchmark.Result result =
-                    new CounterBenchmark(servers, 1, line -> {}).run(2, ROUNDS);
+                    new CounterBenchmark(servers, 1, line -> {})
+                            .run(target -> Load.closed(paced(target), 2), ROUNDS);
 
             assertThat(result.rounds()).isEqualTo(ROUNDS);
             assertThat(result.leaders()).isPositive();
@@ -37,6 +44,15 @@ class CounterBenchmarkTest {
             assertThat(result.counted().values()).containsOnly(result.acknowledged());
             assertThat(result.isExact()).isTrue();
         }
+    }
+
+    /** Leaves the processors to a node that starts again. */
+    private static Target paced(Target target) {
+        Executor later = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+        return call -> {
+            later.execute(() -> Optional.ofNullable(target.begin(call)).ifPresent(call::complete));
+            return null;
+        };
     }
 
     @Test
