@@ -8,6 +8,7 @@ import io.quorate.cli.local.Deadline;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientException;
+import io.quorate.runtime.group.ContactWatch;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -28,10 +29,7 @@ final class CatchUp {
     private final ClusterCommand command;
     private final Duration timeout;
     private final boolean isRestarted;
-    private final long createdNanos = System.nanoTime();
-
-    /** The time from the creation of this object to the latest poll of the membership. */
-    private long askedMillis;
+    private final ContactWatch contact = newWatch();
 
     CatchUp(ClusterCommand command, Duration timeout) {
         this(command, timeout, false);
@@ -79,14 +77,14 @@ final class CatchUp {
             }
             // This loop has its own time limit, so each poll gets the command's full timeout.
             command.endpoints().restartTimeout();
-            askedMillis = millisSince(createdNanos);
+
             members = admin.members();
         } while (!hasCaughtUp(members, node));
         progress.end(matched(members, node), members.decided());
     }
 
     private boolean hasCaughtUp(ClusterMembers members, NodeId node) {
-        if (isRestarted && !hasAnsweredWithin(members, node, askedMillis)) {
+        if (isRestarted && !hasAnswered(contact, members, node)) {
             return false;
         }
         Member member =
@@ -112,32 +110,28 @@ final class CatchUp {
      * port is open.
      */
     static boolean answers(KvAdmin admin, NodeId node) throws InterruptedException {
-        long begunNanos = System.nanoTime();
+        ContactWatch contact = newWatch();
         Deadline deadline = Deadline.after(SLOW_ANSWER_TIMEOUT);
         do {
-            long waitedMillis = millisSince(begunNanos);
+
             ClusterMembers members = admin.members();
-            if (hasAnsweredWithin(members, node, waitedMillis)) {
+            if (hasAnswered(contact, members, node)) {
                 return true;
             }
-            if (waitedMillis > SILENT_MILLIS && !serves(admin, members, node)) {
+            if (contact.watched().toMillis() > SILENT_MILLIS && !serves(admin, members, node)) {
                 return false;
             }
         } while (deadline.pause(PAUSE_MILLIS));
         return false;
     }
 
-    private static long millisSince(long nanos) {
-        return Duration.ofNanos(System.nanoTime() - nanos).toMillis();
+    private static ContactWatch newWatch() {
+        return new ContactWatch(System::nanoTime, Duration.ofMillis(PAUSE_MILLIS));
     }
 
-    private static boolean hasAnsweredWithin(ClusterMembers members, NodeId node, long millis) {
-        // Add a margin: the leader measures time in ticks, so the last contact may be older than
-        // the leader reports.
+    private static boolean hasAnswered(ContactWatch contact, ClusterMembers members, NodeId node) {
         return node.equals(members.node())
-                || sinceContactMillis(members, node)
-                        .filter(age -> age + 2 * PAUSE_MILLIS < millis)
-                        .isPresent();
+                || contact.isNew(sinceContactMillis(members, node).orElse(-1L));
     }
 
     private static boolean serves(KvAdmin admin, ClusterMembers members, NodeId node) {

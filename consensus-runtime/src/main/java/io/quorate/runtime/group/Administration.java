@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -36,8 +35,8 @@ final class Administration implements GroupAdmin {
     /** A member that has not answered its leader for this long counts as stopped. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
-    /** The leader counts time in ticks, so a contact may be older than it reports. */
-    private static final long CONTACT_MARGIN_MILLIS = 500;
+    /** The pause between two attempts of {@link Polls}. */
+    private static final Duration POLL_PERIOD = Duration.ofMillis(100);
 
     private final Group group;
     private final Operations operations;
@@ -105,7 +104,7 @@ final class Administration implements GroupAdmin {
 
     /** Fails for a voter that answers its leader. A learner may be left from an earlier call. */
     private CompletionStage<GroupView> requireStopped(NodeId node) {
-        long startNanos = polls.nanoTime();
+        ContactWatch contact = newWatch();
         return polls.until(
                 CHANGE_TIMEOUT,
                 () ->
@@ -116,7 +115,7 @@ final class Administration implements GroupAdmin {
                                             if (!member(view.membership(), node).isVoter()) {
                                                 return Optional.of(view);
                                             }
-                                            if (hasAnsweredSince(startNanos, view, node)) {
+                                            if (hasAnswered(contact, view, node)) {
                                                 throw invalid(
                                                         "node "
                                                                 + node
@@ -125,19 +124,21 @@ final class Administration implements GroupAdmin {
                                             return Optional.of(view)
                                                     .filter(
                                                             any ->
-                                                                    polls.nanoTime() - startNanos
-                                                                            >= SILENCE.toNanos());
+                                                                    contact.watched()
+                                                                                    .compareTo(
+                                                                                            SILENCE)
+                                                                            >= 0);
                                         }),
                 () -> timeout(CHANGE_TIMEOUT, "the leader does not answer"));
     }
 
     /** Promotes a node after {@code before}. Cancelling the result ends the wait for the node. */
     private CompletionStage<Membership> promoteAfter(CompletionStage<?> before, NodeId node) {
-        CompletableFuture<Long> startNanos =
-                before.thenApply(done -> polls.nanoTime()).toCompletableFuture();
+        CompletableFuture<ContactWatch> contact =
+                before.thenApply(done -> newWatch()).toCompletableFuture();
         return polls.until(
                 CATCH_UP_TIMEOUT,
-                () -> startNanos.thenCompose(start -> promoteIfCaughtUp(node, start)),
+                () -> contact.thenCompose(watch -> promoteIfCaughtUp(node, watch)),
                 () ->
                         timeout(
                                 CATCH_UP_TIMEOUT,
@@ -146,13 +147,14 @@ final class Administration implements GroupAdmin {
                                         + " has not caught up, and stays a learner: is it running?"));
     }
 
-    private CompletionStage<Optional<Membership>> promoteIfCaughtUp(NodeId node, long startNanos) {
+    private CompletionStage<Optional<Membership>> promoteIfCaughtUp(
+            NodeId node, ContactWatch contact) {
         return operations
                 .view()
                 .thenCompose(
                         view ->
                                 member(view.membership(), node).isVoter()
-                                                || hasCaughtUp(view, node, startNanos)
+                                                || hasCaughtUp(view, node, contact)
                                         ? setRole(node, Member.Role.VOTER).thenApply(Optional::of)
                                         : CompletableFuture.completedStage(Optional.empty()));
     }
@@ -160,23 +162,22 @@ final class Administration implements GroupAdmin {
     /**
      * Earlier answers do not count: they may be those of a process that has lost its data since.
      */
-    private boolean hasCaughtUp(GroupView view, NodeId node, long startNanos) {
-        return hasAnsweredSince(startNanos, view, node)
+    private static boolean hasCaughtUp(GroupView view, NodeId node, ContactWatch contact) {
+        return hasAnswered(contact, view, node)
                 && view.peer(node)
                         .filter(peer -> peer.sinceContactMillis() < SILENCE.toMillis())
                         .filter(peer -> peer.matched() >= Math.max(0, view.decided() - LAG_MAX))
                         .isPresent();
     }
 
-    private boolean hasAnsweredSince(long startNanos, GroupView view, NodeId node) {
-        long millis =
-                TimeUnit.NANOSECONDS.toMillis(polls.nanoTime() - startNanos)
-                        - CONTACT_MARGIN_MILLIS;
+    private ContactWatch newWatch() {
+        return new ContactWatch(polls::nanoTime, POLL_PERIOD);
+    }
+
+    private static boolean hasAnswered(ContactWatch contact, GroupView view, NodeId node) {
         return node.equals(view.node())
-                || view.peer(node)
-                        .map(EngineStatus.Peer::sinceContactMillis)
-                        .filter(age -> age >= 0 && age < millis)
-                        .isPresent();
+                || contact.isNew(
+                        view.peer(node).map(EngineStatus.Peer::sinceContactMillis).orElse(-1L));
     }
 
     private CompletionStage<Membership> setRole(NodeId node, Member.Role role) {
