@@ -23,8 +23,14 @@ public final class PaxosScopes {
     // Prologues and bounds are immutable, though nothing says so to the compiler.
     @SuppressWarnings("ImmutableEnumChecker")
     enum Scope {
-        /** A bit of everything. */
-        FAULTS(Prologue.NONE, PaxosSearch.FAULTS_BOUNDS),
+        /**
+         * A bit of everything. The last step multiplies the states, so it is left to the soak run.
+         */
+        FAULTS(
+                Prologue.NONE,
+                PaxosSearch.FAULTS_BOUNDS.withSteps(
+                        PaxosSearch.FAULTS_BOUNDS.steps()
+                                - (Boolean.getBoolean("quorate.soak") ? 0 : 1))),
         /** Two elections and a command, and many steps. */
         LONG(Prologue.NONE, SearchBounds.NONE.withSteps(11).withElections(2).withProposals(1)),
         /** Elections that go wrong. */

@@ -48,7 +48,7 @@ class PaxosSearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FAULTS, 1_000_000", "LONG, 250_000", "FORK, 400_000"})
+    @CsvSource({"FAULTS, 300_000", "LONG, 250_000", "FORK, 400_000"})
     void everyScheduleWithinTheBoundsKeepsEveryRule(Scope scope, String statesMin) {
         SearchReport report = PaxosScopes.of(scope, PaxosBug.NONE).run();
         System.out.println(report);

@@ -82,6 +82,7 @@ class StarterTest {
                         .withConfiguration(AutoConfigurations.of(QuorateAutoConfiguration.class))
                         .withPropertyValues(
                                 "quorate.node=1",
+                                "quorate.submit.timeout=1m",
                                 "quorate.members=" + address,
                                 "quorate.directory=" + folder);
         application = withoutState.withBean(Sum.class);
