@@ -210,14 +210,21 @@ final class SnapshotTaker {
     }
 
     private void write(StateSnapshot prepared, Bytes header) {
+        Attempt.run(
+                () -> {
+                    SnapshotInfo published = publishAndClose(prepared, header);
+                    host.onLoop(() -> published(published));
+                },
+                failure -> host.onLoop(() -> failed("no snapshot could be taken", failure)));
+    }
+
+    /** Closes the state before the loop lane hears of the end, and may capture the next one. */
+    private @Nullable SnapshotInfo publishAndClose(StateSnapshot prepared, Bytes header)
+            throws IOException {
         try {
-            Attempt.run(
-                    () -> {
-                        SnapshotInfo published = publish(prepared, header);
-                        checkPosition(prepared, published);
-                        host.onLoop(() -> published(published));
-                    },
-                    failure -> host.onLoop(() -> failed("no snapshot could be taken", failure)));
+            SnapshotInfo published = publish(prepared, header);
+            checkPosition(prepared, published);
+            return published;
         } finally {
             closeState(prepared);
         }
