@@ -120,15 +120,22 @@ public final class BufferLimit {
          * number releases bytes.
          */
         public void add(long bytes) {
-            long before = held.getAndAdd(bytes);
-            long change = counted(before + bytes) - counted(before);
+            long before;
+            long change;
+            do {
+                before = held.get();
+                change = counted(before + bytes) - counted(before);
+                // Before the bytes show, or an idle share would look stalled as it begins to hold
+                // them.
+                if (change < 0 || (change > 0 && before < UNIT_BYTES)) {
+                    markProgress();
+                }
+            } while (!held.compareAndSet(before, before + bytes));
             if (change == 0) {
                 return;
             }
             total.addAndGet(change);
-            if (change < 0 || before < UNIT_BYTES) {
-                progressNanos = nanoTime.getAsLong();
-            }
+
             if (!listed) {
                 listed = true;
                 holders.add(this);

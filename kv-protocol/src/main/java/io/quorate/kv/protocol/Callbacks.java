@@ -52,6 +52,8 @@ public final class Callbacks {
     private final AtomicBoolean checkScheduled = new AtomicBoolean();
 
     private final LongSupplier nanoTime;
+    private final Executor threads;
+    private final Executor checkTimer;
 
     /** Creates an empty queue of tasks. */
     public Callbacks() {
@@ -59,7 +61,16 @@ public final class Callbacks {
     }
 
     Callbacks(LongSupplier nanoTime) {
+        this(nanoTime, THREADS, CHECK_TIMER);
+    }
+
+    /**
+     * @param threads runs each worker on a {@link CallbackThread}
+     */
+    Callbacks(LongSupplier nanoTime, Executor threads, Executor checkTimer) {
         this.nanoTime = nanoTime;
+        this.threads = threads;
+        this.checkTimer = checkTimer;
     }
 
     /** Adds a task, to be run after the next {@link #wake}. */
@@ -102,7 +113,7 @@ public final class Callbacks {
                 current.compareAndSet(worker, next)
                         || (worker != null && current.compareAndSet(null, next));
         if (started) {
-            THREADS.execute(next);
+            threads.execute(next);
         }
         return started;
     }
@@ -118,7 +129,7 @@ public final class Callbacks {
     /** Schedules a check for a blocked worker, if tasks are queued behind the current one. */
     private void scheduleCheck() {
         if (!isEmpty() && checkScheduled.compareAndSet(false, true)) {
-            CHECK_TIMER.execute(this::checkWorker);
+            checkTimer.execute(this::checkWorker);
         }
     }
 
@@ -133,7 +144,7 @@ public final class Callbacks {
         }
     }
 
-    private static final class CallbackThread extends Thread {
+    static final class CallbackThread extends Thread {
 
         /** The queue whose tasks this thread is running; null while it is idle. */
         private @Nullable Callbacks runs;

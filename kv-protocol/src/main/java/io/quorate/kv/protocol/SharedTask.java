@@ -19,6 +19,11 @@ public final class SharedTask {
     /** Whether a run is scheduled and has not started. */
     private final AtomicBoolean requested = new AtomicBoolean();
 
+    /** Creates a task whose wake-ups are never deferred. */
+    public SharedTask(Executor executor, Runnable task) {
+        this(wake -> false, executor, task);
+    }
+
     /**
      * Creates the task, without scheduling it.
      *
