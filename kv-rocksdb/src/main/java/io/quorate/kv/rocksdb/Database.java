@@ -2,12 +2,10 @@ package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
 import java.io.IOException;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 
@@ -37,10 +35,7 @@ final class Database {
      */
     private volatile RowCache cache;
 
-    private final Set<PinnedView> views = Collections.newSetFromMap(new IdentityHashMap<>());
-
-    /** The subset of {@link #views} that is aborted when this database is replaced. */
-    private final Set<PinnedView> held = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final OpenViews<PinnedView> views = new OpenViews<>(PinnedView::abort, this::free);
 
     /** The column families by name. The map is replaced as a whole, never modified. */
     private volatile TreeMap<String, Family> families;
@@ -65,10 +60,6 @@ final class Database {
 
     /** The position up to which the last {@link #flush} has reached. */
     private volatile long flushedPosition;
-
-    private boolean closed;
-    private boolean retired;
-    private Runnable whenClosed = () -> {};
 
     private Database(
             NativeDatabase db,
@@ -131,6 +122,11 @@ final class Database {
 
     RowCache cache() {
         return cache;
+    }
+
+    /** For tests, which take its lock. */
+    OpenViews<PinnedView> views() {
+        return views;
     }
 
     FamilyPool pool() {
@@ -332,8 +328,8 @@ final class Database {
                 .toList();
     }
 
-    private synchronized boolean isViewed(Family family) {
-        return views.stream().anyMatch(view -> view.holds(family));
+    private boolean isViewed(Family family) {
+        return views.anyMatch(view -> view.holds(family));
     }
 
     /**
@@ -346,83 +342,50 @@ final class Database {
      *     waiting for it
      */
     PinnedView view(long shownPosition, boolean abortable) throws IOException {
-        Backlog waiting = backlog;
-        return view(
-                new Contents(db, waiting == null ? null : waiting.copy()),
-                shownPosition,
-                abortable);
+        return views.open(opener(shownPosition, abortable), false);
     }
 
-    private synchronized PinnedView view(Contents contents, long shownPosition, boolean abortable) {
-        PinnedView view =
+    /** Opens an abortable {@link #view} that {@link #abortHeldViews} closes. */
+    PinnedView hold(long shownPosition) throws IOException {
+        return views.open(opener(shownPosition, true), true);
+    }
+
+    private Supplier<PinnedView> opener(long shownPosition, boolean abortable) throws IOException {
+        Backlog waiting = backlog;
+        Contents contents = new Contents(db, waiting == null ? null : waiting.copy());
+        return () ->
                 new PinnedView(
                         contents,
                         shownPosition,
                         List.copyOf(families.values()),
                         abortable,
-                        this::viewClosed);
-        views.add(view);
-        return view;
-    }
-
-    /** Opens an abortable {@link #view} that {@link #abortHeldViews} closes. */
-    synchronized PinnedView hold(long shownPosition) throws IOException {
-        PinnedView view = view(shownPosition, true);
-        held.add(view);
-        return view;
+                        views::remove);
     }
 
     /** Closes the views from {@link #hold}, after waiting for their readers. */
     void abortHeldViews() {
-        List<PinnedView> open;
-        synchronized (this) {
-            open = List.copyOf(held);
-        }
-        open.forEach(PinnedView::abort);
-    }
-
-    private synchronized void viewClosed(PinnedView view) {
-        views.remove(view);
-        held.remove(view);
-        if (retired && views.isEmpty()) {
-            closeNow();
-        }
+        views.abortHeld();
     }
 
     /** Closes this database as soon as no view is open, and then runs {@code afterwards}. */
-    synchronized void retire(Runnable afterwards) {
-        retired = true;
+    void retire(Runnable afterwards) {
         cache = new RowCache(0);
-        whenClosed = afterwards;
-        if (views.isEmpty()) {
-            closeNow();
-        }
+        views.retire(afterwards);
     }
 
     /**
      * Closes this database and its views, after waiting for their readers. Makes nothing durable.
      */
     void close() {
-        List<PinnedView> open;
-        synchronized (this) {
-            open = List.copyOf(views);
-        }
-        open.forEach(PinnedView::abort);
-        synchronized (this) {
-            closeNow();
-        }
+        views.close();
     }
 
-    private synchronized void closeNow() {
-        if (!closed) {
-            closed = true;
-            cache = new RowCache(0);
-            removeBacklog();
-            if (trail != null) {
-                trail.close();
-            }
-            db.close();
-            whenClosed.run();
+    private void free() {
+        cache = new RowCache(0);
+        removeBacklog();
+        if (trail != null) {
+            trail.close();
         }
+        db.close();
     }
 }

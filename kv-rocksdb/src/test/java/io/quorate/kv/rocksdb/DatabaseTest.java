@@ -46,7 +46,7 @@ final class DatabaseTest {
                             }
                         });
         // Who looks whether a view reads a family waits for this lock.
-        synchronized (database) {
+        synchronized (database.views()) {
             flush.start();
             awaitBlocked(flush);
             write(database, Stores.put(Stores.MAIN, "k", "v"));
