@@ -7,6 +7,7 @@ import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvProtocol;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,15 +38,13 @@ final class Calls implements AutoCloseable {
      */
     private final Set<Runnable> onClose = ConcurrentHashMap.newKeySet();
 
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(daemons("kv-client-timer"));
+    private final ScheduledExecutorService timer;
 
     /**
      * Runs the code that continues after a {@link #pause}. That code includes the user's callbacks,
      * which may block, so it must not run on the timer's thread.
      */
-    private final ExecutorService workers =
-            Executors.newCachedThreadPool(daemons("kv-client-retry"));
+    private final ExecutorService workers;
 
     private volatile boolean closed;
 
@@ -57,11 +56,27 @@ final class Calls implements AutoCloseable {
      * @param timeLeft shortens the timeout of a call; evaluated when the call starts
      */
     Calls(KvClientConfig config, Supplier<Duration> timeLeft) {
-        this.config = config;
-        this.timeLeft = timeLeft;
-        this.routes = new Routes(config);
+        this(
+                config,
+                timeLeft,
+                new Routes(config, KvProtocol.named(config.protocol())::connectionTo),
+                Executors.newSingleThreadScheduledExecutor(daemons("kv-client-timer")),
+                Executors.newCachedThreadPool(daemons("kv-client-retry")));
         // Reports unusable TLS files now, rather than at the first call.
         config.security().check();
+    }
+
+    Calls(
+            KvClientConfig config,
+            Supplier<Duration> timeLeft,
+            Routes routes,
+            ScheduledExecutorService timer,
+            ExecutorService workers) {
+        this.config = config;
+        this.timeLeft = timeLeft;
+        this.routes = routes;
+        this.timer = timer;
+        this.workers = workers;
     }
 
     private static ThreadFactory daemons(String name) {
@@ -133,10 +148,7 @@ final class Calls implements AutoCloseable {
     KvConnection connection(String endpoint) {
         KvConnection connection = routes.node(endpoint).forCalls(false);
         connection.reconnect();
-        if (closed) {
-            // The connection may have been created while close() closed the others.
-            connection.close();
-        }
+
         return connection;
     }
 

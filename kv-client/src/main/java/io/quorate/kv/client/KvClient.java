@@ -67,7 +67,7 @@ public final class KvClient implements AutoCloseable {
     /** The session that transactions and program calls use. */
     private final KvSession ownSession;
 
-    private KvClient(Calls calls) {
+    KvClient(Calls calls) {
         this.calls = calls;
         calls.routes().prepare();
         this.ownSession = new KvSession(calls, calls.sessionTimeout());

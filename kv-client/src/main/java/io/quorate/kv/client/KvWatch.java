@@ -188,7 +188,7 @@ public final class KvWatch implements AutoCloseable {
                         events);
         stream = opened;
         if (closed) {
-            opened.cancel();
+            close();
         }
         return opened;
     }

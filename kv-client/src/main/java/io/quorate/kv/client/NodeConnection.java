@@ -28,6 +28,7 @@ final class NodeConnection {
      */
     private @Nullable KvConnection forwarding;
 
+    private boolean closed;
     private int unanswered;
     private long answeredNanos;
 
@@ -45,7 +46,7 @@ final class NodeConnection {
 
     /** The connection for a call that the node may forward, or for one that it must not. */
     synchronized KvConnection forCalls(boolean forwarded) {
-        if (!forwarded) {
+        if (!forwarded || closed) {
             return connection;
         }
         if (forwarding == null) {
@@ -92,6 +93,7 @@ final class NodeConnection {
     }
 
     synchronized void close() {
+        closed = true;
         reach.close();
         connection.close();
         if (forwarding != null) {

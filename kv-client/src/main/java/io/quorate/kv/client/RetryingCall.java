@@ -93,9 +93,7 @@ final class RetryingCall<Q extends Message, A extends Message> {
         NodeConnection node = routes.node(route.endpoint());
         KvConnection connection = node.forCalls(route.forwarded());
         if (calls.isClosed()) {
-            // The client may have closed its connections just before this one was created, so close
-            // this one too.
-            node.close();
+
             fail(Calls.closedException());
             return;
         }

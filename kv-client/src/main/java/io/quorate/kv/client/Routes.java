@@ -1,11 +1,12 @@
 package io.quorate.kv.client;
 
-import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvSecurity;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /**
  * The nodes that a client knows, and the route to the leader: directly, or through a node that
@@ -45,13 +46,14 @@ final class Routes implements AutoCloseable {
     }
 
     private final KvClientConfig config;
-    private final KvProtocol protocol;
+    private final BiFunction<String, KvSecurity, KvConnection> connector;
     private final ConcurrentHashMap<String, NodeConnection> nodes = new ConcurrentHashMap<>();
     private volatile Route preferred;
+    private volatile boolean closed;
 
-    Routes(KvClientConfig config) {
+    Routes(KvClientConfig config, BiFunction<String, KvSecurity, KvConnection> connector) {
         this.config = config;
-        this.protocol = KvProtocol.named(config.protocol());
+        this.connector = connector;
         String first = config.endpoints().get(0);
         this.preferred = config.followLeader() ? Route.to(first) : Route.through(first);
     }
@@ -137,19 +139,25 @@ final class Routes implements AutoCloseable {
         return node != null && node.isSilentFor(SILENCE_NANOS_MAX);
     }
 
+    /** The connections to a node; closed ones after {@link #close}. */
     NodeConnection node(String endpoint) {
-        return nodes.computeIfAbsent(endpoint, this::connect);
+        NodeConnection node = nodes.computeIfAbsent(endpoint, this::connect);
+        if (closed) {
+            node.close();
+        }
+        return node;
     }
 
     private NodeConnection connect(String endpoint) {
         KvSecurity security = config.security();
         return new NodeConnection(
-                protocol.connectionTo(endpoint, security.forwarding()),
-                () -> protocol.connectionTo(endpoint, security));
+                connector.apply(endpoint, security.forwarding()),
+                () -> connector.apply(endpoint, security));
     }
 
     @Override
     public void close() {
+        closed = true;
         nodes.values().forEach(NodeConnection::close);
         for (NodeConnection node : nodes.values()) {
             try {
