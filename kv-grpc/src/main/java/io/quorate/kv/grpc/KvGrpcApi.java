@@ -8,23 +8,19 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
+import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.Overload;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Quorate's own gRPC services: {@code KvService}, {@code KvCalls} and {@code AdminService}. */
 final class KvGrpcApi implements GrpcApi {
 
     private final FrontEndContext context;
-    private final Set<ServedCalls> streams = ConcurrentHashMap.newKeySet();
-
-    /** Whether new streams must end at once; set before the existing ones are ended. */
-    private volatile boolean closing;
+    private final ClosableSet<ServedCalls> streams = new ClosableSet<>();
 
     KvGrpcApi(FrontEndContext context) {
         this.context = context;
@@ -95,9 +91,9 @@ final class KvGrpcApi implements GrpcApi {
                             streams.remove(ended);
                             connection.streamEnded();
                         });
-        streams.add(served);
+        boolean isAdmitted = streams.add(served);
         served.begin();
-        if (closing) {
+        if (!isAdmitted) {
             served.end();
         }
         return served;
@@ -114,7 +110,6 @@ final class KvGrpcApi implements GrpcApi {
 
     @Override
     public void endStreams() {
-        closing = true;
-        streams.forEach(ServedCalls::end);
+        streams.close().forEach(ServedCalls::end);
     }
 }

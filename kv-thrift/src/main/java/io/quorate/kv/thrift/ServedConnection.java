@@ -9,6 +9,7 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
@@ -23,8 +24,6 @@ import io.quorate.kv.v1.ErrorDetail;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -51,10 +50,9 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     private final FrontEndLimits limits;
     private final BooleanSupplier admitted;
     private final BufferLimit.Share memory;
-    private final Set<ServedCall<?>> inFlight = ConcurrentHashMap.newKeySet();
+    private final ClosableSet<ServedCall<?>> inFlight = new ClosableSet<>();
     private final ReplyQueue<ServedCall<?>> answers;
     private final SharedTimer timer;
-    private volatile boolean closing;
 
     /** The client at the other end, without a token; null until it is needed. */
     private @Nullable KvCaller peer;
@@ -80,8 +78,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     /** Starts refusing new calls, and returns whether any are still in flight. */
     boolean startClosing() {
-        closing = true;
-        return !inFlight.isEmpty();
+        return !inFlight.close().isEmpty();
     }
 
     @Override
@@ -159,11 +156,11 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             return;
         }
         ServedCall<A> call = new ServedCall<>(frame, method, arguments.timeoutMillis(), bytes);
-        if (closing) {
+        if (!inFlight.add(call)) {
             call.fail(KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node ends", false));
             return;
         }
-        inFlight.add(call);
+
         if (arguments.timeoutMillis() > 0) {
             timer.by(call.deadlineNanos);
         }
@@ -195,7 +192,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     /** Fails the calls whose timeout has passed. */
     private void expireCalls() {
         long now = System.nanoTime();
-        for (ServedCall<?> call : inFlight) {
+        for (ServedCall<?> call : inFlight.items()) {
             if (call.timeoutMillis == 0 || call.answered.get()) {
                 continue;
             }
@@ -274,7 +271,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     }
 
     private boolean canRead() {
-        return inFlight.size() < limits.callsMax() && channel.isWritable();
+        return inFlight.items().size() < limits.callsMax() && channel.isWritable();
     }
 
     @Override
@@ -285,7 +282,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof IdleStateEvent && inFlight.isEmpty()) {
+        if (event instanceof IdleStateEvent && inFlight.items().isEmpty()) {
             context.close();
         }
         context.fireUserEventTriggered(event);
@@ -293,7 +290,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        inFlight.forEach(ServedCall::abandon);
+        inFlight.items().forEach(ServedCall::abandon);
         context.fireChannelInactive();
     }
 
