@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * and again if another node has dropped it. Keeping it costs no writes: each second, the front end
  * looks at the roster in its own replica.
  */
-public final class Enrolment {
+public final class Enrolment implements EnrolledWriter {
 
     private static final long NONE = 0;
     private static final long CHECK_MILLIS = 1_000;
@@ -94,21 +94,18 @@ public final class Enrolment {
         return id == other;
     }
 
-    /**
-     * Whether a write has a chance. It has none without a leader, or while the cluster runs an
-     * earlier version of the program. Safe to call from any thread.
-     */
+    @Override
     public boolean isAvailable() {
         return (id != NONE || mayEnrol) && node.servingState().isServing();
     }
 
-    /** Whether the node has been without a leader for longer than an election takes. */
+    @Override
     public boolean isCutOff() {
         ServingState state = node.servingState();
         return !state.isServing() && state != ServingState.ELECTING;
     }
 
-    /** Runs a task on the event loop, unless the front end has stopped. Any thread may call it. */
+    @Override
     public void execute(Runnable task) {
         try {
             loop.execute(task);
@@ -117,7 +114,7 @@ public final class Enrolment {
         }
     }
 
-    /** Sends a write under the present enrolment, or under a new one. It may be refused at once. */
+    @Override
     public void write(Write write) {
         if (id != NONE) {
             send(write, id);

@@ -2,6 +2,7 @@ package io.quorate.kv.resp.event;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.KeyListener;
+import io.quorate.kv.protocol.SharedTask;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.data.Entry;
 import io.quorate.kv.resp.program.data.Event;
@@ -9,7 +10,6 @@ import io.quorate.kv.resp.program.data.TouchedKeys;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -29,16 +29,15 @@ public final class EventFeed implements KeyListener {
 
     private record Emitted(long version, List<Bytes> events, long bytes) {}
 
-    private final Executor loop;
     private final EventConsumer consumer;
     private final long bytesMax;
     private final ConcurrentLinkedQueue<Emitted> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicLong gap = new AtomicLong(NO_GAP);
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final SharedTask drain;
 
     public EventFeed(Executor loop, EventConsumer consumer, long bytesMax) {
-        this.loop = loop;
+        this.drain = new SharedTask(loop, this::drain);
         this.consumer = consumer;
         this.bytesMax = bytesMax;
     }
@@ -58,7 +57,7 @@ public final class EventFeed implements KeyListener {
         }
         queuedBytes.addAndGet(bytes);
         queue.add(new Emitted(version, events, bytes));
-        schedule();
+        drain.request();
     }
 
     @Override
@@ -86,17 +85,11 @@ public final class EventFeed implements KeyListener {
     @Override
     public void onGap(long version) {
         gap.accumulateAndGet(version, Math::max);
-        schedule();
-    }
-
-    private void schedule() {
-        if (scheduled.compareAndSet(false, true)) {
-            loop.execute(this::drain);
-        }
+        drain.request();
     }
 
     private void drain() {
-        scheduled.set(false);
+
         for (int passed = 0; passed < EVENTS_OF_TURN; ) {
             Emitted next = queue.poll();
             long missing = gap.getAndSet(NO_GAP);
@@ -112,7 +105,7 @@ public final class EventFeed implements KeyListener {
         }
         consumer.flush();
         if (!queue.isEmpty()) {
-            schedule();
+            drain.request();
         }
     }
 }

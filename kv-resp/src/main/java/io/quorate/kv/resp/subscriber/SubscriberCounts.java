@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.subscriber;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.enrolment.EnrolledWriter;
 import io.quorate.kv.resp.enrolment.Enrolment;
 import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
 import io.quorate.kv.resp.program.wire.Text;
@@ -37,7 +38,7 @@ public final class SubscriberCounts implements Enrolment.Tenant {
         int stored;
     }
 
-    private final Enrolment enrolment;
+    private final EnrolledWriter enrolment;
     private final Map<Name, Tally> tallies = new HashMap<>();
     private Set<Name> dirty = new LinkedHashSet<>();
     private Set<Name> running = Set.of();
@@ -55,7 +56,7 @@ public final class SubscriberCounts implements Enrolment.Tenant {
     private volatile boolean isBehind;
     private volatile boolean isChanging;
 
-    public SubscriberCounts(Enrolment enrolment) {
+    public SubscriberCounts(EnrolledWriter enrolment) {
         this.enrolment = enrolment;
     }
 

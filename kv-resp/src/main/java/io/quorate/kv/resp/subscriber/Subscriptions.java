@@ -2,6 +2,7 @@ package io.quorate.kv.resp.subscriber;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.SharedTask;
 import io.quorate.kv.resp.event.EventConsumer;
 import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.pubsub.ChannelPattern;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ public final class Subscriptions implements EventConsumer {
     private static final long UNFLUSHED_BYTES_MAX = 1 << 20;
 
     private final Channels node;
-    private final Executor loop;
+
     private final BufferLimit.Share memory;
 
     /**
@@ -50,11 +50,11 @@ public final class Subscriptions implements EventConsumer {
     private final Set<Subscriber> reached = new LinkedHashSet<>();
 
     private final AtomicInteger count = new AtomicInteger();
-    private final AtomicBoolean isReliefDue = new AtomicBoolean();
+    private final SharedTask relief;
     private long unflushedBytes;
 
     Subscriptions(Channels node, Executor loop, BufferLimit.Share memory) {
-        this.loop = loop;
+        this.relief = new SharedTask(loop, () -> node.disconnectFurthestBehind(this, List.of()));
         this.node = node;
         this.memory = memory;
         for (SubscriptionKind kind : SubscriptionKind.values()) {
@@ -184,13 +184,7 @@ public final class Subscriptions implements EventConsumer {
      * call it.
      */
     void relieveSoon() {
-        if (isReliefDue.compareAndSet(false, true)) {
-            loop.execute(
-                    () -> {
-                        isReliefDue.set(false);
-                        node.disconnectFurthestBehind(this, List.of());
-                    });
-        }
+        relief.request();
     }
 
     @Override

@@ -26,6 +26,11 @@ final class ScriptCache {
     /** Compiles a text, or takes it from the cache, and charges the cost of compiling. */
     Script compile(String sha, Bytes text, Database payer) {
         payer.budget().spend(Prototype.steps(text.size()));
+        return compile(sha, text);
+    }
+
+    /** Charges nobody. */
+    Script compile(String sha, Bytes text) {
         Script script = find(sha);
         // Compares the texts too, since SHA-1 collisions can be constructed.
         if (script == null || !script.text().equals(text)) {
