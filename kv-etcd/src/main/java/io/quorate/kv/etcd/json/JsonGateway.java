@@ -14,13 +14,12 @@ import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.grpc.Http1Service;
 import io.quorate.kv.grpc.ServedConnection;
+import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Serves the methods of {@link EtcdServices} as JSON, and the pages for health and version. */
@@ -31,7 +30,7 @@ public final class JsonGateway implements Http1Service {
     private static final int BODY_BYTES_MIN = 1 << 20;
 
     private final Map<String, EtcdMethod> byPath = new HashMap<>();
-    private final Set<JsonConnection> connections = ConcurrentHashMap.newKeySet();
+    private final ClosableSet<JsonConnection> connections = new ClosableSet<>();
     private final Pages pages;
     private final FrontEndLimits limits;
 
@@ -39,7 +38,6 @@ public final class JsonGateway implements Http1Service {
     private final int bodyBytesMax;
 
     private final int valuesMax;
-    private volatile boolean closing;
 
     public JsonGateway(
             EtcdServices services, KvNode node, FrontEndLimits limits, StoreSettings settings) {
@@ -61,9 +59,9 @@ public final class JsonGateway implements Http1Service {
                 new JsonConnection(channel, served, limits, bodyBytesMax, this::handle);
         channel.pipeline()
                 .addLast(new HttpServerCodec(), new HttpServerExpectContinueHandler(), connection);
-        connections.add(connection);
-        channel.closeFuture().addListener(closed -> connections.remove(connection));
-        if (closing) {
+        if (connections.add(connection)) {
+            channel.closeFuture().addListener(closed -> connections.remove(connection));
+        } else {
             connection.drain();
         }
     }
@@ -84,7 +82,7 @@ public final class JsonGateway implements Http1Service {
                             new EtcdException(
                                     EtcdException.Code.PERMISSION_DENIED,
                                     "web pages may not call this API; other clients must leave out the header Origin")));
-        } else if (closing) {
+        } else if (connections.isClosed()) {
             exchange.respond(Responses.error(EtcdException.stopped()));
         } else {
             JsonCall.start(method, exchange, body, valuesMax);
@@ -102,8 +100,8 @@ public final class JsonGateway implements Http1Service {
 
     @Override
     public void drain() {
-        closing = true;
-        List<ChannelFuture> closed = connections.stream().map(JsonConnection::drain).toList();
+        List<ChannelFuture> closed =
+                connections.close().stream().map(JsonConnection::drain).toList();
         long deadline = System.nanoTime() + FrontEndLimits.SHUTDOWN_GRACE.toNanos();
         closed.forEach(
                 each ->
@@ -114,7 +112,6 @@ public final class JsonGateway implements Http1Service {
 
     @Override
     public void kill() {
-        closing = true;
-        connections.forEach(JsonConnection::close);
+        connections.close().forEach(JsonConnection::close);
     }
 }

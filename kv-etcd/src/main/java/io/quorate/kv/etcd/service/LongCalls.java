@@ -1,15 +1,13 @@
 package io.quorate.kv.etcd.service;
 
 import io.quorate.kv.etcd.store.EtcdException;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import io.quorate.kv.protocol.ClosableSet;
 
 /** The open {@link LongCall}s of a node. Thread-safe. */
 final class LongCalls {
 
     private final Access access;
-    private final Set<LongCall> open = ConcurrentHashMap.newKeySet();
-    private volatile boolean closing;
+    private final ClosableSet<LongCall> open = new ClosableSet<>();
 
     LongCalls(Access access) {
         this.access = access;
@@ -21,8 +19,7 @@ final class LongCalls {
 
     /** Adds a call, and returns false if the node is shutting down. */
     boolean add(LongCall call) {
-        open.add(call);
-        return !closing;
+        return open.add(call);
     }
 
     void remove(LongCall call) {
@@ -31,7 +28,7 @@ final class LongCalls {
 
     void endThoseWithoutLeader() {
         if (access.isWithoutLeader()) {
-            open.stream()
+            open.items().stream()
                     .filter(LongCall::requiresLeader)
                     .forEach(call -> call.fail(EtcdException.noLeader()));
         }
@@ -39,7 +36,6 @@ final class LongCalls {
 
     /** Ends all open and future calls with an error that makes clients try another node. */
     void endAll() {
-        closing = true;
-        open.forEach(call -> call.fail(EtcdException.stopped()));
+        open.close().forEach(call -> call.fail(EtcdException.stopped()));
     }
 }

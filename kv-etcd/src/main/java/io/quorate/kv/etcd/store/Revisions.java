@@ -4,7 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.etcd.program.Summary;
 import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.v1.StatusReply;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 
 /**
@@ -19,10 +21,10 @@ final class Revisions {
      */
     private final AtomicLong known = new AtomicLong(1);
 
-    private final AtomicLong applied = new AtomicLong(1);
     private final AtomicLong compacted = new AtomicLong();
     private volatile boolean isConfirmed;
-    private volatile Summary local = new Summary(1, 0, 0, 0, 0, 0, false);
+    private final AtomicReference<Summary> local =
+            new AtomicReference<>(new Summary(1, 0, 0, 0, 0, 0, false));
     private volatile ResponseHeader identity = ResponseHeader.getDefaultInstance();
 
     /** Records the summary from the reply to a write or a linearizable read. */
@@ -39,10 +41,7 @@ final class Revisions {
     /** Records a summary of the state that this node has applied. */
     void observeApplied(Summary summary) {
         observe(summary);
-        if (summary.revision() >= applied.get()) {
-            local = summary;
-        }
-        raise(applied, summary.revision());
+        local.updateAndGet(last -> summary.revision() >= last.revision() ? summary : last);
     }
 
     private static void raise(AtomicLong highest, long revision) {
@@ -83,7 +82,7 @@ final class Revisions {
     }
 
     long applied() {
-        return applied.get();
+        return local().revision();
     }
 
     long compacted() {
@@ -91,7 +90,7 @@ final class Revisions {
     }
 
     Summary local() {
-        return local;
+        return Objects.requireNonNull(local.get());
     }
 
     ResponseHeader header() {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -39,6 +40,7 @@ public final class Spool implements AutoCloseable {
     private final BitSet used = new BitSet();
     private @Nullable FileChannel file;
     private int fileBlocks;
+    private boolean isClosed;
 
     Spool(Supplier<Path> folder, long bytesMax, CallLoop loop, Runnable stopLoop) {
         this.folder = folder;
@@ -80,6 +82,7 @@ public final class Spool implements AutoCloseable {
 
     /** Takes a free block, and returns its number. */
     synchronized int allocate() throws IOException {
+        requireOpen();
         int block = used.nextClearBit(0);
         if (block == fileBlocks) {
             if (!canGrow(BLOCK_BYTES)) {
@@ -105,17 +108,21 @@ public final class Spool implements AutoCloseable {
     }
 
     synchronized FileChannel file() throws IOException {
-        if (file == null) {
+        requireOpen();
+        return Objects.requireNonNull(file);
+    }
+
+    private void requireOpen() throws IOException {
+        if (isClosed) {
             throw new IOException("the node has stopped");
         }
-        return file;
     }
 
     /** Drops the replies of stalled clients, and gives unused space back to the disk. */
     private void tidy() {
         limit.evictStalled();
         synchronized (this) {
-            if (used.isEmpty() && fileBlocks <= SHRINK_BLOCKS_MAX) {
+            if (isClosed || (used.isEmpty() && fileBlocks <= SHRINK_BLOCKS_MAX)) {
                 closeFile();
                 return;
             }
@@ -142,7 +149,8 @@ public final class Spool implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        isClosed = true;
         stopLoop.run();
         closeFile();
     }

@@ -7,6 +7,7 @@ import io.quorate.kv.etcd.program.WrittenEvents;
 import io.quorate.kv.etcd.v3.WatchRequest;
 import io.quorate.kv.program.TableListener;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.SharedTask;
 import io.quorate.kv.protocol.batch.CallLoop;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -16,7 +17,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ final class Watches implements TableListener {
     /** The pending tasks of the watch streams, in order. They wait until {@link #isStarted}. */
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final SharedTask wake;
     private volatile int watchCount;
     private volatile int slowCount;
     private volatile boolean isClosed;
@@ -67,6 +67,7 @@ final class Watches implements TableListener {
             BufferLimit buffers,
             Duration progressInterval) {
         this.loop = loop;
+        this.wake = new SharedTask(loop, this::workIfStarted);
         this.routes = routes;
         this.revisions = revisions;
         this.memory = new WatchMemory(buffers);
@@ -117,7 +118,7 @@ final class Watches implements TableListener {
                             && !feed.isProgressAwaited()
                             && interest.equals(feed.applied().interest());
             if (!maySleep && memory.streams() > 0) {
-                schedule();
+                wake.request();
             }
         }
     }
@@ -129,12 +130,11 @@ final class Watches implements TableListener {
 
     WatchStream open(WatchSink sink) {
         ServedStream stream = new ServedStream(sink, feed, memory, revisions);
-        if (isClosed) {
-            sink.fail(EtcdException.stopped());
-        } else if (!memory.tryAddStream()) {
+        if (!memory.tryAddStream()) {
             sink.fail(EtcdException.tooManyRequests());
-        } else {
-            submit(() -> streams.add(stream));
+        } else if (!submit(() -> streams.add(stream))) {
+            memory.removeStreams(1);
+            sink.fail(EtcdException.stopped());
         }
         return new WatchStream() {
             @Override
@@ -181,22 +181,21 @@ final class Watches implements TableListener {
                 });
     }
 
-    private void submit(Runnable task) {
-        if (!isClosed) {
-            tasks.add(task);
-            schedule();
+    /**
+     * Returns false after {@link #close}; otherwise the task runs, during the close at the latest.
+     */
+    private synchronized boolean submit(Runnable task) {
+        if (isClosed) {
+            return false;
         }
+        tasks.add(task);
+        wake.request();
+        return true;
     }
 
-    private void schedule() {
-        if (isScheduled.compareAndSet(false, true)) {
-            loop.execute(
-                    () -> {
-                        isScheduled.set(false);
-                        if (isStarted) {
-                            work();
-                        }
-                    });
+    private void workIfStarted() {
+        if (isStarted) {
+            work();
         }
     }
 
@@ -218,9 +217,7 @@ final class Watches implements TableListener {
             refresh();
         }
         feed.retryBlockedStreams();
-        if (isStarted) {
-            work();
-        }
+        workIfStarted();
         if (loop.nanoTime() - notifiedNanos >= progressNanos) {
             notifiedNanos = loop.nanoTime();
             streams.forEach(stream -> stream.notifyIdleWatchers(feed.fed()));
@@ -275,7 +272,7 @@ final class Watches implements TableListener {
         return slowCount;
     }
 
-    void close() {
+    synchronized void close() {
         isClosed = true;
         loop.execute(
                 () -> {
