@@ -3,7 +3,6 @@ package io.quorate.server.clock;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
-import io.quorate.server.config.NodeConfig;
 import io.quorate.server.kv.WriteGate;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.RecurringTask;
@@ -50,14 +49,15 @@ public final class DeadlineGate implements WriteGate, NodeService {
     private final RecurringTask releases;
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
     private @Nullable Doubt doubt;
+    private volatile boolean stopped;
 
     public DeadlineGate(
-            NodeConfig config,
+            Duration timeout,
             ConsensusEngine engine,
             Clocks clocks,
             TimeCorrection correction,
             Scheduler scheduler) {
-        this.timeout = config.engineLimits().proposalTimeout();
+        this.timeout = timeout;
         this.engine = engine;
         this.clocks = clocks;
         this.correction = correction;
@@ -73,6 +73,9 @@ public final class DeadlineGate implements WriteGate, NodeService {
         Waiter waiter = new Waiter(new CompletableFuture<>(), scheduler.nanoTime());
         CompletionStage<T> result = waiter.turn().thenCompose(turn -> proposal.get());
         waiters.add(waiter);
+        if (stopped) {
+            refuse(waiter, new ConsensusError.Closed());
+        }
         releases.runWithin(0);
         return result;
     }
@@ -129,6 +132,7 @@ public final class DeadlineGate implements WriteGate, NodeService {
 
     @Override
     public void stop() {
+        stopped = true;
         waiters.forEach(waiter -> refuse(waiter, new ConsensusError.Closed()));
     }
 }

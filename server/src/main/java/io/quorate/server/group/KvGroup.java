@@ -110,7 +110,13 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
                         peers,
                         node.transport(),
                         scheduler);
-        DeadlineGate gate = new DeadlineGate(config, engine, clocks, correction, scheduler);
+        DeadlineGate gate =
+                new DeadlineGate(
+                        config.engineLimits().proposalTimeout(),
+                        engine,
+                        clocks,
+                        correction,
+                        scheduler);
         this.members = new MemberPrograms(peers, store);
         this.programs = new ProgramCommands(config, engine, members, clocks, scheduler);
         this.missing = new MissingPrograms(engine, store, members, peers, scheduler);

@@ -52,14 +52,23 @@ public final class StandaloneEngine implements ConsensusEngine {
     private final Membership membership;
     private final StateMachine machine;
     private final BlockingQueue<Proposal> pending = new LinkedBlockingQueue<>(PENDING_MAX);
-    private final ExecutorService thread =
-            Executors.newSingleThreadExecutor(DaemonThreads.named("standalone-apply"));
-    private final SharedTask drain = new SharedTask(task -> false, thread, this::drain);
+    private final ExecutorService thread;
+    private final SharedTask drain;
     private final List<EngineListener> listeners = new CopyOnWriteArrayList<>();
     private volatile long applied;
     private volatile Optional<ConsensusError> failure = Optional.empty();
 
     public StandaloneEngine(NodeId self, int group, StateMachine machine) {
+        this(
+                self,
+                group,
+                machine,
+                Executors.newSingleThreadExecutor(DaemonThreads.named("standalone-apply")));
+    }
+
+    StandaloneEngine(NodeId self, int group, StateMachine machine, ExecutorService thread) {
+        this.thread = thread;
+        this.drain = new SharedTask(thread, this::drain);
         this.self = self;
         this.group = group;
         this.membership = Membership.initial(List.of(Member.voter(self, "standalone")));

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -219,8 +218,8 @@ final class RangeStream implements KvStream {
         if (ended || nanos <= 0) {
             release();
         } else if (held != null) {
-            nextCheck = new CompletableFuture<>();
-            nextCheck.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS).thenRun(this::checkHold);
+            nextCheck = deadline.after(nanos);
+            nextCheck.thenRun(this::checkHold);
         }
     }
 

@@ -3,15 +3,15 @@ package io.quorate.server.kv;
 import io.quorate.api.ConsensusError;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvDatabase;
+import io.quorate.kv.protocol.ClosableSet;
+import io.quorate.kv.protocol.SharedTask;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Scheduler;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,15 +27,12 @@ public final class Watches implements NodeService, AutoCloseable {
     private static final int LARGE_PAGES_BYTES_MAX = 64 << 20;
     private static final long HEARTBEAT_MILLIS = 1_000;
 
-    private final Set<Watch> open = ConcurrentHashMap.newKeySet();
+    private final ClosableSet<Watch> open = new ClosableSet<>();
     private final int watchesMax;
     private final Watch.Shared shared;
     private final Executor waker;
 
-    /** Whether a wake-up of all watches is already scheduled. */
-    private final AtomicBoolean wakeScheduled = new AtomicBoolean();
-
-    private volatile boolean closed;
+    private final SharedTask wake = new SharedTask(this::runOnWaker, this::wakeAll);
 
     /**
      * Creates the watches of a database.
@@ -59,25 +56,31 @@ public final class Watches implements NodeService, AutoCloseable {
     }
 
     private void sendHeartbeats() {
-        if (!closed && !open.isEmpty()) {
-            waker.execute(() -> open.forEach(watch -> attempt(watch, watch::heartbeat)));
+        if (hasWatches()) {
+            runOnWaker(() -> open.items().forEach(watch -> attempt(watch, watch::heartbeat)));
         }
     }
 
     private void wakeSoon() {
-        if (closed || open.isEmpty() || !wakeScheduled.compareAndSet(false, true)) {
-            return;
+        if (hasWatches()) {
+            wake.request();
         }
+    }
+
+    private boolean hasWatches() {
+        return !open.isClosed() && !open.items().isEmpty();
+    }
+
+    private void runOnWaker(Runnable task) {
         try {
-            waker.execute(this::wakeAll);
+            waker.execute(task);
         } catch (RejectedExecutionException e) {
             LOG.debug("watches have ended", e);
         }
     }
 
     private void wakeAll() {
-        wakeScheduled.set(false);
-        open.forEach(watch -> attempt(watch, watch::onApplied));
+        open.items().forEach(watch -> attempt(watch, watch::onApplied));
     }
 
     /** Runs a step of a watch. A failure ends only that watch. */
@@ -97,15 +100,15 @@ public final class Watches implements NodeService, AutoCloseable {
 
     /** Starts a watch. It runs until its client cancels it or receives an error. */
     void begin(Watch watch) {
-        if (open.size() >= watchesMax) {
-            watch.end(new ConsensusError.Overloaded("watches", watchesMax).asException());
-            return;
+        admit(watch).ifPresentOrElse(refusal -> watch.end(refusal.asException()), watch::heartbeat);
+    }
+
+    /** Adds a watch, or returns why it is refused. */
+    private synchronized Optional<ConsensusError> admit(Watch watch) {
+        if (open.items().size() >= watchesMax) {
+            return Optional.of(new ConsensusError.Overloaded("watches", watchesMax));
         }
-        open.add(watch);
-        if (closed) {
-            watch.end(new ConsensusError.Closed().asException());
-        }
-        watch.heartbeat();
+        return open.add(watch) ? Optional.empty() : Optional.of(new ConsensusError.Closed());
     }
 
     @Override
@@ -121,8 +124,6 @@ public final class Watches implements NodeService, AutoCloseable {
     /** Ends all watches. Their clients can continue at another node. */
     @Override
     public void close() {
-        closed = true;
-
-        open.forEach(watch -> watch.end(new ConsensusError.Closed().asException()));
+        open.close().forEach(watch -> watch.end(new ConsensusError.Closed().asException()));
     }
 }

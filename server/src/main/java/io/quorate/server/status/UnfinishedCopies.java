@@ -5,6 +5,7 @@ import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.migration.UnfinishedCopy;
+import io.quorate.kv.protocol.SharedTask;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.lifecycle.NodeService;
@@ -14,7 +15,6 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reports each {@link UnfinishedCopy}. A status must not wait for the store, so the records are
@@ -36,35 +36,29 @@ final class UnfinishedCopies implements NodeService, StatusPart {
                     false);
 
     private final VersionedStore store;
-    private final Scheduler scheduler;
+
     private final Executor readers;
-    private final AtomicBoolean isDue = new AtomicBoolean();
+    private final SharedTask reading;
     private volatile List<UnfinishedCopy> copies = List.of();
 
     UnfinishedCopies(VersionedStore store, Scheduler scheduler, Readers readers) {
         this.store = store;
-        this.scheduler = scheduler;
+        this.reading =
+                new SharedTask(task -> scheduler.after(DELAY_MILLIS, task), this::startReading);
         this.readers = readers.forQueries();
     }
 
     @Override
     public void start() {
-        store.addListener(this::onChange);
-        onChange();
-    }
-
-    private void onChange() {
-        if (!isDue.get() && isDue.compareAndSet(false, true)) {
-            scheduler.after(DELAY_MILLIS, this::startReading);
-        }
+        store.addListener(reading::request);
+        reading.request();
     }
 
     private void startReading() {
-        isDue.set(false);
         try {
             readers.execute(this::read);
         } catch (RejectedExecutionException busy) {
-            onChange();
+            reading.request();
         }
     }
 
