@@ -2,6 +2,7 @@ package io.quorate.fuzz;
 
 import static java.util.Map.entry;
 
+import io.quorate.admin.page.HeaderParsers;
 import io.quorate.kv.KvParsers;
 import io.quorate.kv.grpc.GrpcCallParsers;
 import io.quorate.kv.state.StateParsers;
@@ -33,7 +34,9 @@ class CommandsFuzzTest extends CombinedTarget {
                         entry('G', GrpcCallParsers.answers()),
                         entry('t', ThriftCallParsers.calls()),
                         entry('T', ThriftCallParsers.results()),
-                        entry('F', ThriftCallParsers.frames())));
+                        entry('F', ThriftCallParsers.frames()),
+                        entry('h', HeaderParsers.headers()),
+                        entry('r', HeaderParsers.recipients())));
     }
 
     @Override

@@ -17,6 +17,7 @@ final class Damage {
             Stream.of("7fffff7f", "ffffffff", "00000000").map(Parts::hex).toList();
 
     private static final Bytes HUGE_VARINT = Parts.hex("f0ffffff07");
+    private static final Bytes HUGE_DECIMAL = Bytes.utf8("9".repeat(14));
     private static final int WAYS = INTS.size() + 3;
 
     private Damage() {}
@@ -42,7 +43,9 @@ final class Damage {
         return switch (way) {
             case 0 -> head;
             case 1 -> head.concat(Parts.prefixed(input.get(at) + 1, tail));
-            case 2 -> head.concat(HUGE_VARINT).concat(tail);
+            case 2 ->
+                    head.concat(Character.isDigit(input.get(at)) ? HUGE_DECIMAL : HUGE_VARINT)
+                            .concat(tail);
             default ->
                     head.concat(INTS.get(way - 3))
                             .concat(tail.slice(Math.min(3, tail.size()), tail.size()));

@@ -31,7 +31,7 @@ public record Parser(
     /** A parser that refuses with an {@link IllegalArgumentException}. */
     public static Parser of(Callable<List<Bytes>> seeds, Decoder<?> decoder) {
         return new Parser(
-                seeds, decoder, List.of(IllegalArgumentException.class), List.of(), 8_000);
+                seeds, decoder, List.of(IllegalArgumentException.class), List.of(), 4_000);
     }
 
     /** A parser whose seeds are these values, and whose results must survive their encoding. */

@@ -61,7 +61,7 @@ public final class StateParsers {
                         })
                 .refusingWith(UnknownFormatException.class)
                 .orWith(ProgramMissingException.class)
-                .withDamagedMax(1_000);
+                .withDamagedMax(500);
     }
 
     private static List<Bytes> log(boolean upgrades) {

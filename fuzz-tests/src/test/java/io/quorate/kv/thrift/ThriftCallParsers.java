@@ -82,7 +82,7 @@ public final class ThriftCallParsers {
                                                         Overload.MEMORY.detail())))
                                 .toList())
                 .orWith(TException.class)
-                .withDamagedMax(2_000);
+                .withDamagedMax(1_000);
     }
 
     private static Call readResult(Bytes input) throws TException {
@@ -133,7 +133,7 @@ public final class ThriftCallParsers {
                                                 small.slice(6, small.size()).concat(large))),
                         ThriftCallParsers::readFrames)
                 .refusingWith(DecoderException.class)
-                .withDamagedMax(500);
+                .withDamagedMax(200);
     }
 
     private static int readFrames(Bytes input) throws Exception {

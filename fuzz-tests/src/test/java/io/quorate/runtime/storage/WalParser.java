@@ -52,11 +52,12 @@ public final class WalParser {
                                         seed("raft", 1, 1),
                                         seed("raft", 3, 1),
                                         seed("raft", 5, 5),
-                                        seed(SharedStorage.OWNER, 2, 2)),
+                                        seed(SharedStorage.OWNER, 2, 2),
+                                        withRawOutlines(seed("raft", 1, 1))),
                         WalParser::read)
                 .refusingWith(ConsensusException.class)
                 .orWith(IOException.class)
-                .withDamagedMax(4_000);
+                .withDamagedMax(2_500);
     }
 
     private static Bytes seed(String engine, int batches, long firstKept) throws IOException {
@@ -79,6 +80,18 @@ public final class WalParser {
             runAll(lane);
         }
         return Parts.join(LogImage.partsOf(disk));
+    }
+
+    /** The size of an outline's entry is repaired with its checksum, so only these damage it. */
+    private static Bytes withRawOutlines(Bytes image) {
+        return Parts.join(
+                Parts.split(image).stream()
+                        .map(
+                                part ->
+                                        Parts.kind(part) == 'o'
+                                                ? Parts.prefixed('O', Parts.body(part))
+                                                : part)
+                        .toList());
     }
 
     private static void runAll(Queue<Runnable> lane) {

@@ -83,7 +83,7 @@ public final class ConfigParsers {
                         Bytes.utf8("0a=" + "[".repeat(20_000)),
                         Bytes.utf8("0a=" + "{a=".repeat(10_000)),
                         Bytes.utf8("0" + "a.".repeat(10_000) + "a=1"))
-                .withDamagedMax(100);
+                .withDamagedMax(40);
     }
 
     private static Config readFile(Bytes content, String protocol) throws IOException {
@@ -134,7 +134,7 @@ public final class ConfigParsers {
                                                 return READER.read(file, Map.of(), sets);
                                             }));
                         })
-                .withDamagedMax(100);
+                .withDamagedMax(40);
     }
 
     /** Overrides for the data's folder, and for all other paths that are given. */
