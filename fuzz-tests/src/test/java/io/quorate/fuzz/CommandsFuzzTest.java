@@ -23,6 +23,7 @@ class CommandsFuzzTest extends CombinedTarget {
                         entry('o', KvParsers.outcomes()),
                         entry('d', KvParsers.deadlinePages()),
                         entry('a', StateParsers.appliedCommands()),
+                        entry('l', StateParsers.wrappedCalls()),
                         entry('m', StateParsers.mergedOutcomes()),
                         entry('w', RequestParsers.writes()),
                         entry('f', RequestParsers.faults()),

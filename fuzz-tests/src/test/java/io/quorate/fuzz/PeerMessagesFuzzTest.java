@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import io.quorate.mock.core.MockParsers;
 import io.quorate.paxos.PaxosMessageParsers;
 import io.quorate.raft.RaftMessageParsers;
+import io.quorate.raft.core.RaftRecordParsers;
 import io.quorate.runtime.digest.DigestParsers;
 import io.quorate.runtime.generation.GenerationParsers;
 import io.quorate.runtime.group.OperationParsers;
@@ -26,6 +27,7 @@ class PeerMessagesFuzzTest extends CombinedTarget {
         super(
                 Map.ofEntries(
                         entry('r', RaftMessageParsers.messages()),
+                        entry('e', RaftRecordParsers.sentEntries()),
                         entry('p', PaxosMessageParsers.messages()),
                         entry('m', MockParsers.messages()),
                         entry('g', GrpcPeerParsers.batches()),

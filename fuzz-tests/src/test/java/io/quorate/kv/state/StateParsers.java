@@ -38,6 +38,8 @@ public final class StateParsers {
     private static final long POSITION = 100;
     private static final KeptWindow WINDOW = new KeptWindow(4, 1 << 20);
     private static final Programs PROGRAMS = Programs.of(new Echo());
+    private static final KvCommand.Run ECHO =
+            new KvCommand.Run(new ProgramId("echo", 1), List.of(KEY), KvLimits.DEFAULT, List.of());
     private static final HistoryRecord RECORD =
             new HistoryRecord(
                     List.of(new HistoryRecord.WrittenKey("f", 1, KEY)),
@@ -68,15 +70,13 @@ public final class StateParsers {
         List<KvCommand.Action> actions = new ArrayList<>(KvParsers.actions());
         actions.remove(actions.size() - 1);
         if (upgrades) {
-            KvCommand.Run echo =
-                    new KvCommand.Run(
-                            new ProgramId("echo", 1), List.of(KEY), KvLimits.DEFAULT, List.of());
+
             actions.add(1, new TimeOffset(2, List.of(1L)).command(KvLimits.DEFAULT, List.of()));
-            actions.add(LimitedCall.of(echo));
-            actions.add(LimitedCall.wakeUp(echo, 100));
+            actions.add(LimitedCall.of(ECHO));
+            actions.add(LimitedCall.wakeUp(ECHO, 100));
             actions.add(
                     new MergedCall(
-                                    LimitedCall.of(echo),
+                                    LimitedCall.of(ECHO),
                                     List.of(new MergedCall.Part(1, 2, KEY.size(), KEY)))
                             .encode());
         }
@@ -136,6 +136,22 @@ public final class StateParsers {
 
     private static Bytes rowsAfter(List<Bytes> log) throws IOException {
         return Parts.join(KvParsers.rowsOf(POSITION, snapshotOf(applied(log)).bytes));
+    }
+
+    /** Each part is an argument of a merged call, which has a limited one within it. */
+    public static Parser wrappedCalls() {
+        KvCommand.Run merged =
+                new MergedCall(LimitedCall.of(ECHO), List.of(new MergedCall.Part(1, 2, 1, KEY)))
+                        .encode();
+        return Parser.of(
+                () -> List.of(Parts.join(merged.arguments())),
+                input -> {
+                    KvCommand.Run run =
+                            new KvCommand.Run(
+                                    MergedCall.ID, Parts.split(input), KvLimits.DEFAULT, List.of());
+                    return Parser.unrefused(
+                            () -> List.of(MergedCall.decode(run), LimitedCall.callIn(run)));
+                });
     }
 
     public static Parser mergedOutcomes() {

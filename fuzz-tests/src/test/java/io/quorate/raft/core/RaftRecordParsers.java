@@ -24,6 +24,11 @@ public final class RaftRecordParsers {
                 Entry.of(3, 2, Entry.Kind.CONFIGURATION, JOINT.encode()));
     }
 
+    /** An entry as it is in a message, where damage to its size would not get this far. */
+    public static Parser sentEntries() {
+        return Parser.ofCodec(Entry::decode, Entry::encoded, entries());
+    }
+
     public static Parser logs() {
         List<Bytes> log =
                 new ArrayList<>(
