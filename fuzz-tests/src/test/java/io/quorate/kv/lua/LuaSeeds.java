@@ -22,6 +22,13 @@ final class LuaSeeds {
             return struct.size(...), struct.pack(..., 1, -2, 3.5, 'abc', 2^40) @ <!8bI7fc2l
             """;
 
+    /** Programs whose results would show an address or an identity hash. */
+    private static final String IDENTITIES =
+            """
+            return _G, cjson.null, cjson.new(), coroutine.create(function() end), ('a'):gmatch('.')
+            local t = {} for k, v in pairs(string) do t[v], t[{}], t[function() end] = k, k, k end return t
+            """;
+
     /** What a level of nesting is, for each parser that nests. */
     private static final String NESTED =
             """
@@ -66,6 +73,7 @@ final class LuaSeeds {
             struct.pack('c1000000000', '')
             struct.unpack('c1000000000', '')
             struct.unpack('Ic0', '\\0\\0\\0\\64')
+            struct.unpack('bc0', '\\255')
             cmsgpack.unpack('\\221\\16\\0\\0\\0')
             cmsgpack.unpack('\\219\\64\\0\\0\\0')
             cjson.encode_sparse_array(false, 0) cjson.encode({[2^31 - 1] = 1})
@@ -77,7 +85,8 @@ final class LuaSeeds {
             """;
 
     private static final String LARGE_OPERANDS =
-            "local s, z, n, t = ('a'):rep(2e5), ('a'):rep(2e5), ('1'):rep(1e5), {(' '):rep(7e3):byte(1, -1)} ";
+            "local s, z, n, w = ('a'):rep(2e5), ('a'):rep(2e5), ('1'):rep(1e5), (' '):rep(1e5)"
+                    + " local t = {w:byte(1, 7e3)} ";
 
     /** Operations on {@link #LARGE_OPERANDS}. In a loop, one that is not charged takes too long. */
     private static final String REPEATED =
@@ -90,7 +99,7 @@ final class LuaSeeds {
             loadstring(n); pcall(error, s); table.concat(t); table.maxn(t); unpack(t); table.sort(t); \
             table.remove(t, 1) and table.insert(t, 1, 1); cjson.encode(s); cjson.encode(t); \
             cjson.decode(n); pcall(cjson.decode, '"' .. s); cmsgpack.pack(s); cmsgpack.pack(t); \
-            pcall(cmsgpack.unpack, s); pcall(struct.unpack, 's', s); struct.size((' '):rep(1e5))""";
+            pcall(cmsgpack.unpack, s); pcall(struct.unpack, 's', s); struct.size(w); tonumber(w); pcall(cjson.decode, w); loadstring(w)""";
 
     private static final String WORDS =
             """
@@ -109,13 +118,13 @@ final class LuaSeeds {
         return WITH_DATA.lines().map(line -> line.replace(" @ ", LuaFuzzTest.DATA));
     }
 
-    /** Programs that would harm a node if a check or a charge were missing. */
+    /** Programs that would harm a node if a check or a charge were missing, or a result varied. */
     static Stream<String> hostile() {
         Stream<String> loops =
                 Stream.of(REPEATED.split("; "))
                         .map(each -> LARGE_OPERANDS + "while true do local _ = " + each + " end");
         return Stream.concat(
-                HUGE.lines(),
+                (IDENTITIES + HUGE).lines(),
                 Stream.concat(NESTED.lines(), loops).map(each -> LuaFuzzTest.LARGE + each));
     }
 

@@ -16,7 +16,7 @@ public final class HugeLengths {
     private HugeLengths() {}
 
     /**
-     * Each length replaces one byte, and also as many bytes as it has.
+     * Each length replaces one byte, two, and as many as it has.
      *
      * @param lengths huge lengths in the encodings of the format, in hexadecimal
      * @param parser catches only its documented refusal
@@ -26,8 +26,9 @@ public final class HugeLengths {
             Bytes huge = Bytes.wrap(HexFormat.of().parseHex(length));
             for (byte[] input : inputs) {
                 for (int at = 0; at < input.length; at++) {
-                    check(replace(Bytes.wrap(input), at, 1, huge), parser);
-                    check(replace(Bytes.wrap(input), at, huge.size(), huge), parser);
+                    for (int count : List.of(1, 2, huge.size())) {
+                        check(replace(Bytes.wrap(input), at, count, huge), parser);
+                    }
                 }
             }
         }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
@@ -46,6 +47,27 @@ public final class CommandSamples {
                 .limit(count)
                 .distinct()
                 .collect(joining("\n", "", "\n"));
+    }
+
+    /**
+     * Lines with the required arguments of a command, whose integers are the indexes around the
+     * ends of a key with three elements. Empty if it has no integer.
+     */
+    public static Optional<String> atEdges(String name) {
+        CommandDoc doc = CommandDoc.ALL.get(name);
+        List<String> words = new ArrayList<>(List.of(name.replace('|', ' ')));
+        for (Argument argument : Argument.parse(doc.syntax())) {
+            if (!argument.flags().contains("optional")) {
+                boolean isIndex = argument.type().equals("integer");
+                words.add(isIndex ? "INDEX" : suitable(argument, doc.group()).get(0));
+            }
+        }
+        String line = String.join(" ", words) + "\n";
+        return Optional.of(
+                        Stream.of("3", "-4", "2", "-3")
+                                .map(index -> line.replace("INDEX", index))
+                                .collect(joining()))
+                .filter(any -> words.contains("INDEX"));
     }
 
     private String line(CommandDoc doc, List<Argument> syntax) {

@@ -28,9 +28,9 @@ final class RespSeeds {
             """
             client enrol 1
             config set notify-keyspace-events KEAn
-            mset string hello number 10 m1 3
+            mset string abc number 10 m1 3
             setrange long 5000 end
-            rpush list a b 1 a
+            rpush list a 1 a
             sadd set 1 2 3
             hset hash a 1 b x
             zadd zset 1 a 1 b 1 m1
@@ -108,6 +108,7 @@ final class RespSeeds {
             Integer firstVersion = firstVersions.get(name);
             if (firstVersion != null) {
                 scripts.add("type none\n" + samples.lines(name, LINES_OF_SEED) + "query\n");
+                CommandSamples.atEdges(name).ifPresent(scripts::add);
                 String version = "v" + Math.min(3, firstVersion + scripts.size() / 2 % 2);
                 scripts.add(version + "\nhello\n" + samples.lines(name, LINES_OF_SEED / 3));
             }

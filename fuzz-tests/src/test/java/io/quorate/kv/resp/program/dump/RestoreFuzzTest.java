@@ -129,7 +129,12 @@ class RestoreFuzzTest extends FuzzTarget {
     void hugeLengthsAreRefusedWithoutAllocation() {
         HugeLengths.check(
                 seeds(),
-                List.of("8010000000", "81ffffffffffffffff", "00000010", "f000000010"),
+                List.of(
+                        "8001000000",
+                        "81ffffffffffffffff",
+                        "00000001",
+                        "f000000001",
+                        "f30000000105"),
                 RestoreFuzzTest::readWithoutStore);
     }
 
