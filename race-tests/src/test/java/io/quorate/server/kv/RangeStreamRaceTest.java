@@ -118,7 +118,8 @@ class RangeStreamRaceTest {
                         ReadMode.LINEARIZABLE,
                         sink,
                         new Failures(member -> ""),
-                        new HoldDeadline(nanos::get, delay -> new CompletableFuture<>()));
+                        new HoldDeadline(nanos::get, delay -> new CompletableFuture<>()),
+                        Runnable::run);
 
         @Override
         public CompletionStage<Long> readVersion(ReadMode mode) {

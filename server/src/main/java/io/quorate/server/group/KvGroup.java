@@ -139,7 +139,9 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
                         ProcessLimits.current(),
                         node.readers().forWakingWatches(),
                         scheduler);
-        this.calls = new DatabaseService(clientDatabase, watches, programs::of, gate);
+        this.calls =
+                new DatabaseService(
+                        clientDatabase, watches, programs::of, gate, node.readers().forQueries());
         this.batches =
                 new BatchWrites(
                         database,

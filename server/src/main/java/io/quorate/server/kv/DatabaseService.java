@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
@@ -49,6 +50,7 @@ public final class DatabaseService {
     private final Watches watches;
     private final Function<ProgramCall, CompletionStage<KvCommand.Run>> programs;
     private final WriteGate gate;
+    private final Executor readers;
 
     /**
      * Creates the handlers.
@@ -60,7 +62,9 @@ public final class DatabaseService {
             KvDatabase database,
             Watches watches,
             Function<ProgramCall, CompletionStage<KvCommand.Run>> programs,
-            WriteGate gate) {
+            WriteGate gate,
+            Executor readers) {
+        this.readers = readers;
         this.database = database;
         this.watches = watches;
         this.programs = programs;
@@ -97,7 +101,8 @@ public final class DatabaseService {
                         mode(request.getFreshness()),
                         sink,
                         failures,
-                        new HoldDeadline(System::nanoTime));
+                        new HoldDeadline(System::nanoTime),
+                        readers);
         stream.wake();
         return stream;
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,7 @@ final class RangeStream implements KvStream {
     private final Failures failures;
     private final RangeQuery query;
     private final HoldDeadline deadline;
+    private final Executor readers;
     private ReadMode mode;
 
     /** The part of the range that was not sent yet. */
@@ -64,6 +66,7 @@ final class RangeStream implements KvStream {
      * @param limit the most entries to send
      * @param version the version to read; absent for the current one, as fresh as {@code mode}
      *     requires
+     * @param readers pins the version, which may wait for the store
      */
     RangeStream(
             KvDatabase database,
@@ -73,8 +76,10 @@ final class RangeStream implements KvStream {
             ReadMode mode,
             KvSink<RangeReply> sink,
             Failures failures,
-            HoldDeadline deadline) {
+            HoldDeadline deadline,
+            Executor readers) {
         this.database = database;
+        this.readers = readers;
         this.query = query;
         this.mode = mode;
         this.sink = sink;
@@ -172,6 +177,7 @@ final class RangeStream implements KvStream {
             return;
         }
         boolean hasMore;
+        boolean mustHold;
         synchronized (this) {
             reading = false;
             if (ended) {
@@ -183,30 +189,35 @@ final class RangeStream implements KvStream {
             if (!read.hasMore() || left == 0) {
                 end();
                 sink.end();
-            } else if (!ended && !wasHeld) {
-                hold(at);
             }
             hasMore = !ended;
+            mustHold = hasMore && !wasHeld;
+            if (mustHold) {
+                wasHeld = true;
+                reading = true;
+            }
         }
-        if (hasMore) {
+        if (mustHold) {
+            CompletableFuture.supplyAsync(() -> database.hold(at), readers)
+                    .exceptionally(unpinned -> Optional.empty())
+                    .thenAccept(this::onHeld);
+        } else if (hasMore) {
             wake();
         }
     }
 
     /**
-     * Pins the version, so that the store keeps it readable. This is done only after the first
-     * part: a short range needs no pin, and by then this node has applied the version.
+     * The version is pinned only after the first part: a short range needs no pin, and by then this
+     * node has applied the version. Without a pin the scan goes on, and the next read reports a
+     * lasting error.
      */
-    private void hold(long at) {
-        wasHeld = true;
-        try {
-            held = database.hold(at).orElse(null);
-        } catch (RuntimeException e) {
-            // Continue without pinning the version. If the error persists, the next read reports
-            // it.
-            held = null;
+    private void onHeld(Optional<HeldVersion> pinned) {
+        synchronized (this) {
+            held = pinned.orElse(null);
+            reading = false;
+            checkHold();
         }
-        checkHold();
+        wake();
     }
 
     /**

@@ -175,7 +175,8 @@ final class LongScan {
                             ReadMode.LINEARIZABLE,
                             (KvSink<RangeReply>) sink,
                             new Failures(member -> ""),
-                            new HoldDeadline(System::nanoTime));
+                            new HoldDeadline(System::nanoTime),
+                            Runnable::run);
             stream.wake();
             return stream;
         }

@@ -95,7 +95,8 @@ class RangeStreamTest {
                 ReadMode.LINEARIZABLE,
                 sink,
                 new Failures(member -> ""),
-                deadline);
+                deadline,
+                Runnable::run);
     }
 
     @Test
