@@ -130,7 +130,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         // since it then succeeds only if the last batch has an outline (a redundant summary).
         redundancy.restoreFromCopies();
         NoteFile.checkAll(disk, incarnation());
-        snapshots.putAll(FileSnapshotStore.openAll(disk, redundancy));
+        snapshots.putAll(SnapshotStores.openAll(disk, redundancy));
     }
 
     private static ConsensusException refusal(Disk disk, String why) {
@@ -268,7 +268,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
     public void close() throws IOException {
         try {
             survey.close();
-            FileSnapshotStore.closeAll(snapshots.values());
+            SnapshotStores.closeAll(snapshots.values());
             redundancy.outlines().closeFile();
             if (scratch != null) {
                 scratch.close();

@@ -1,7 +1,6 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.Invariant;
@@ -10,9 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,50 +71,12 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     /**
-     * Opens the store of each group that has snapshot files, without modifying any file.
+     * Takes over the files that were found on the disk.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if a current
-     *     snapshot is damaged, unless repair is enabled and the snapshot's header is intact
+     * @param names the snapshots by their numbers
      */
-    static TreeMap<Integer, FileSnapshotStore> openAll(Disk disk, Redundancy redundancy)
-            throws IOException {
-        TreeMap<Integer, TreeMap<Long, String>> names = new TreeMap<>();
-        Map<Integer, List<String>> copies = new HashMap<>();
-        for (String name : disk.list()) {
-            CheckpointFiles.groupOf(name)
-                    .ifPresent(
-                            group -> {
-                                names.putIfAbsent(group, new TreeMap<>());
-                                copies.computeIfAbsent(group, key -> new ArrayList<>()).add(name);
-                            });
-            FileName.parse(name)
-                    .ifPresent(
-                            parsed ->
-                                    names.computeIfAbsent(parsed.group(), g -> new TreeMap<>())
-                                            .put(parsed.number(), name));
-        }
-        TreeMap<Integer, FileSnapshotStore> stores = new TreeMap<>();
-        try {
-            for (Map.Entry<Integer, TreeMap<Long, String>> entry : names.entrySet()) {
-                FileSnapshotStore store = new FileSnapshotStore(disk, entry.getKey(), redundancy);
-                store.foundCopies.addAll(copies.getOrDefault(entry.getKey(), List.of()));
-                store.openNewest(entry.getValue());
-                stores.put(entry.getKey(), store);
-            }
-        } catch (IOException | RuntimeException e) {
-            closeAll(stores.values());
-            throw e;
-        }
-        return stores;
-    }
-
-    static void closeAll(Collection<FileSnapshotStore> stores) throws IOException {
-        for (FileSnapshotStore store : stores) {
-            store.close();
-        }
-    }
-
-    private void openNewest(TreeMap<Long, String> names) throws IOException {
+    void openNewest(TreeMap<Long, String> names, List<String> copies) throws IOException {
+        foundCopies.addAll(copies);
         Map.Entry<Long, String> newest = names.lastEntry();
         if (newest == null) {
             return;

@@ -36,11 +36,11 @@ final class WalFiles {
             checkNeverWritten(disk, manifest);
             return create(disk, manifest, segmentBytes, redundancy);
         }
-        TreeMap<Integer, FileSnapshotStore> snapshots = FileSnapshotStore.openAll(disk, redundancy);
+        TreeMap<Integer, FileSnapshotStore> snapshots = SnapshotStores.openAll(disk, redundancy);
         try {
             return recover(disk, manifest, segmentBytes, snapshots, redundancy);
         } catch (IOException | RuntimeException e) {
-            FileSnapshotStore.closeAll(snapshots.values());
+            SnapshotStores.closeAll(snapshots.values());
             throw e;
         }
     }

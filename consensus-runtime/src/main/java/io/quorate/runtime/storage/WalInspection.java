@@ -71,7 +71,7 @@ final class WalInspection {
         Manifest manifest = Manifest.readAny(disk);
         visitor.onEngine(manifest.identity().engine());
         TreeMap<Integer, FileSnapshotStore> snapshots =
-                FileSnapshotStore.openAll(disk, Redundancy.NONE);
+                SnapshotStores.openAll(disk, Redundancy.NONE);
         WalRecovery recovery = null;
         try {
             if (manifest.lastSegment() >= manifest.firstSegment()) {
@@ -83,7 +83,7 @@ final class WalInspection {
             if (recovery != null) {
                 recovery.close();
             }
-            FileSnapshotStore.closeAll(snapshots.values());
+            SnapshotStores.closeAll(snapshots.values());
         }
     }
 

@@ -368,7 +368,7 @@ public final class WalStorage implements Storage {
         }
         lane.close();
         try {
-            FileSnapshotStore.closeAll(snapshotStores());
+            SnapshotStores.closeAll(snapshotStores());
             files.close();
         } catch (IOException e) {
             // All records are durable, or the log has already failed, so no data is at risk.

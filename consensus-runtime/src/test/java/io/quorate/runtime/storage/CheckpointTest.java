@@ -59,12 +59,12 @@ class CheckpointTest {
 
     @AfterEach
     void close() throws IOException {
-        FileSnapshotStore.closeAll(opened);
+        SnapshotStores.closeAll(opened);
     }
 
     private FileSnapshotStore open(Disk disk) throws IOException {
         FileSnapshotStore store =
-                FileSnapshotStore.openAll(disk, REPAIRABLE)
+                SnapshotStores.openAll(disk, REPAIRABLE)
                         .getOrDefault(0, FileSnapshotStore.empty(disk, 0, REPAIRABLE));
         opened.add(store);
         store.removeLeftovers();
@@ -161,7 +161,7 @@ class CheckpointTest {
         for (int step = 0; !isDone; step++) {
             TestDisk disk = first.copy();
             FileSnapshotStore store =
-                    FileSnapshotStore.openAll(disk, REPAIRABLE).firstEntry().getValue();
+                    SnapshotStores.openAll(disk, REPAIRABLE).firstEntry().getValue();
             disk.dieBefore(step);
             isDone = catchThrowable(() -> take(store, 2, kept, file("c"), file("d"))) == null;
             for (TestDisk.Fate fate : TestDisk.Fate.values()) {
@@ -184,7 +184,7 @@ class CheckpointTest {
 
         for (TestDisk damaged :
                 List.of(disk.copy().flip(copy, 500, 1), disk.copy().without(copy))) {
-            assertThatThrownBy(() -> FileSnapshotStore.openAll(damaged, Redundancy.NONE))
+            assertThatThrownBy(() -> SnapshotStores.openAll(damaged, Redundancy.NONE))
                     .hasMessageContaining(copy);
             FileSnapshotStore store = open(damaged);
             assertThat(store.isDamaged()).isTrue();

@@ -91,7 +91,7 @@ public final class SnapshotFileParser {
         disk.open(SnapshotFormat.receptionName(0), true).write(0, fileOf(input));
         disk.open(new CheckpointFiles(disk, 0).name(2), true)
                 .write(0, Samples.VALUE.asByteBuffer());
-        SnapshotStore store = FileSnapshotStore.openAll(disk, Redundancy.NONE).get(0);
+        SnapshotStore store = SnapshotStores.openAll(disk, Redundancy.NONE).get(0);
         SnapshotInfo info = store.current().orElseThrow();
         if (SnapshotFormat.readIndex(file, info).isEmpty()) {
             try (InputStream state = store.open(info)) {
