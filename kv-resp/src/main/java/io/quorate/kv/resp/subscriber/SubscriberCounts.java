@@ -31,7 +31,13 @@ public final class SubscriberCounts implements Enrolment.Tenant {
     private static final CompletableFuture<Boolean> AT_ONCE =
             CompletableFuture.completedFuture(true);
 
-    private record Name(SubscriptionKind kind, Bytes name) {}
+    /** It has an order so that a hash map stays fast for names with equal hashes. */
+    private record Name(SubscriptionKind kind, Bytes name) implements Comparable<Name> {
+        @Override
+        public int compareTo(Name other) {
+            return kind == other.kind ? name.compareTo(other.name) : kind.compareTo(other.kind);
+        }
+    }
 
     private static final class Tally {
         int subscribers;
