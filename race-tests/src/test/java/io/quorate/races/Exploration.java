@@ -28,8 +28,10 @@ final class Exploration {
     /** Only for a thread that blocks where Lincheck cannot see it. It detects deadlocks itself. */
     private static final long RUN_MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);
 
-    private static final int LOOP_ROUNDS_PER_TURN = 100;
-    private static final int LOOP_ROUNDS_MAX = 10_000;
+    /** A loop with more rounds counts as spinning: its thread waits for all others. */
+    private static final int LOOP_ROUNDS_PER_TURN = 2_000;
+
+    private static final int LOOP_ROUNDS_MAX = 100_000;
     private static final int RECURSION_DEPTH_MAX = 100;
 
     /** A scenario that fails in this many schedules, and passes in none, is simply wrong. */
