@@ -21,6 +21,7 @@ import io.quorate.runtime.host.ApplyLane;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.support.OpenResults;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -75,9 +75,8 @@ public final class Digests implements AutoCloseable {
     private final Findings findings;
     private final DigestSchedule schedule;
     private final ObservedStateMachine machine;
-    private final Set<Runnable> refusals = ConcurrentHashMap.newKeySet();
+    private final OpenResults results = new OpenResults();
     private volatile ConsensusError.@Nullable Diverged divergence;
-    private volatile boolean isClosed;
 
     /**
      * Creates the part, without starting it.
@@ -156,14 +155,7 @@ public final class Digests implements AutoCloseable {
 
     /** Begins work on the loop lane. Its result fails if the group is closed first. */
     private <T> CompletionStage<T> onLoop(Supplier<CompletionStage<T>> work) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        Runnable refusal =
-                () -> result.completeExceptionally(new ConsensusError.Closed().asException());
-        refusals.add(refusal);
-        result.whenComplete((value, failure) -> refusals.remove(refusal));
-        if (isClosed) {
-            refusal.run();
-        }
+        CompletableFuture<T> result = results.add(new CompletableFuture<>());
         CompletableFuture.completedFuture(work)
                 .thenComposeAsync(Supplier::get, group.lanes::loop)
                 .whenComplete(
@@ -269,10 +261,10 @@ public final class Digests implements AutoCloseable {
     /** Stops reading the state. The group's lanes are closed afterwards. */
     @Override
     public void close() {
-        isClosed = true;
+
         schedule.stop();
         reader.close();
-        refusals.forEach(Runnable::run);
+        results.failAll(new ConsensusError.Closed());
     }
 
     private final class Comparisons implements DigestSchedule.Comparisons {

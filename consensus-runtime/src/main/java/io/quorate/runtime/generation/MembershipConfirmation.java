@@ -8,7 +8,7 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.host.Lanes;
-import java.util.Queue;
+import io.quorate.runtime.support.OpenResults;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -40,10 +40,9 @@ final class MembershipConfirmation {
     /**
      * Performs a membership change, and completes with the new membership once it is confirmed.
      *
-     * @param pending a queue that holds, until the change completes, an action that fails the
-     *     change. Whoever closes the lanes must run the actions that are left in this queue
+     * @param pending those that the closer of the lanes fails
      */
-    CompletionStage<Membership> of(MembershipChange change, Queue<Runnable> pending) {
+    CompletionStage<Membership> of(MembershipChange change, OpenResults pending) {
         long expected = change.expectedVersion() - running.generation().versions();
         if (expected < 0) {
             long actual = running.status().membership().version();
@@ -54,14 +53,7 @@ final class MembershipConfirmation {
         if (!running.machine().isOpen()) {
             return CompletableFuture.failedStage(engineIsChanging());
         }
-        CompletableFuture<Membership> outcome = new CompletableFuture<>();
-        Runnable abort =
-                () ->
-                        outcome.completeExceptionally(
-                                new ConsensusError.LeadershipLost("the node was closed")
-                                        .asException());
-        pending.add(abort);
-        outcome.whenComplete((members, failure) -> pending.remove(abort));
+        CompletableFuture<Membership> outcome = pending.add(new CompletableFuture<>());
         MembershipChange own = new MembershipChange(expected, change.members(), change.forced());
         caughtUp()
                 .thenCompose(

@@ -23,14 +23,13 @@ import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.support.IdleStatus;
+import io.quorate.runtime.support.OpenResults;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +56,7 @@ public final class SwitchableEngine implements ConsensusEngine {
     private final EventRelay events = new EventRelay();
     private final CounterSums counters = new CounterSums();
     private final StartGate gate;
-    private final Queue<Runnable> memberChangeAborts = new ConcurrentLinkedQueue<>();
+    private final OpenResults results = new OpenResults();
 
     private volatile @Nullable RunningGeneration serving;
     private volatile ChangeStep step = ChangeStep.NONE;
@@ -139,6 +138,7 @@ public final class SwitchableEngine implements ConsensusEngine {
         if (serving == null || failure != null || closed) {
             outcome.completeExceptionally(whyIdle().asException());
         } else {
+            results.add(outcome);
             gate.execute(() -> begin(change, outcome));
         }
         return outcome;
@@ -256,7 +256,7 @@ public final class SwitchableEngine implements ConsensusEngine {
         RunningGeneration running = serving;
         return running == null || failure != null
                 ? CompletableFuture.failedStage(whyIdle().asException())
-                : new MembershipConfirmation(running, lanes).of(change, memberChangeAborts);
+                : new MembershipConfirmation(running, lanes).of(change, results);
     }
 
     @Override
@@ -360,7 +360,7 @@ public final class SwitchableEngine implements ConsensusEngine {
         succession.close();
         catchUp.close();
         changes.close("the node was closed");
-        memberChangeAborts.forEach(Runnable::run);
+        results.failAll(new ConsensusError.LeadershipLost("the node was closed"));
     }
 
     private ConsensusError whyIdle() {

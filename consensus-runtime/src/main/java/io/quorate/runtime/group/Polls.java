@@ -4,12 +4,11 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.support.OpenResults;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +19,7 @@ final class Polls implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Lanes lanes;
-    private final Set<Poll<?>> open = ConcurrentHashMap.newKeySet();
-    private volatile boolean isClosed;
+    private final OpenResults results = new OpenResults();
 
     Polls(Lanes lanes) {
         this.lanes = lanes;
@@ -41,14 +39,8 @@ final class Polls implements AutoCloseable {
             Duration timeout,
             Supplier<CompletionStage<Optional<T>>> attempt,
             Supplier<ConsensusException> timedOut) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        Poll<T> poll = new Poll<>(result, attempt, lanes.nanoTime() + timeout.toNanos(), timedOut);
-        open.add(poll);
-        result.whenComplete((value, failure) -> open.remove(poll));
-        if (isClosed) {
-            close();
-        }
-        poll.run();
+        CompletableFuture<T> result = results.add(new CompletableFuture<>());
+        new Poll<>(result, attempt, lanes.nanoTime() + timeout.toNanos(), timedOut).run();
         return result;
     }
 
@@ -97,10 +89,6 @@ final class Polls implements AutoCloseable {
     /** Fails all polls with {@link ConsensusError.Closed}. */
     @Override
     public void close() {
-        isClosed = true;
-        open.forEach(
-                poll ->
-                        poll.result.completeExceptionally(
-                                new ConsensusError.Closed().asException()));
+        results.failAll(new ConsensusError.Closed());
     }
 }

@@ -290,7 +290,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                                 joined -> changing(group, () -> store(group, joined)),
                                 node.control()::storage);
         stored.whenComplete((done, failed) -> granted.cancel(false));
-        return stored;
+        return loop.untilClosed(stored);
     }
 
     /** Adds the members that an open replica knows: one of them may lead. */

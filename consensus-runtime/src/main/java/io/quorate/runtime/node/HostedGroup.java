@@ -8,6 +8,7 @@ import io.quorate.api.GroupAdmin;
 import io.quorate.api.Membership;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
+import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
@@ -16,7 +17,6 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.session.ReplicaSessions;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +35,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private final Group group;
     private final ReplicaSessions sessions;
     private final SwitchableEngine engine;
-    private final Consumer<HostedGroup> onClosed;
-    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final OpenParts parts = new OpenParts();
+    private volatile boolean isClosed;
     private volatile boolean hasMessage;
 
     /**
@@ -57,7 +57,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         this.number = stored.group();
         this.founding = stored.founding();
         this.catalog = node.catalog();
-        this.onClosed = onClosed;
+
         this.admission = new Admission(stored, catalog, node.peers());
         this.host = new SharedHost(number, node, admission);
         this.storage = new GroupStorage(number, node.storage(), catalog);
@@ -87,6 +87,12 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         .build();
         this.sessions = group.sessions().orElseThrow();
         this.engine = (SwitchableEngine) group.engine();
+        parts.add(() -> onClosed.accept(this));
+        parts.add(storage);
+        parts.add(transport);
+        parts.add(admission::close);
+        parts.add(this::closeDeliveries);
+        parts.add(group);
     }
 
     /** Recovers the replica. If that fails, the group is closed. */
@@ -171,7 +177,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
     }
 
     boolean isClosed() {
-        return isClosed.get();
+        return isClosed;
     }
 
     /** Stops the replica, because its node has failed. */
@@ -180,23 +186,23 @@ final class HostedGroup implements ReplicaRuntime.Group {
         close();
     }
 
+    /**
+     * Also waits if another thread is closing the group, since the node closes its storage next.
+     */
     @Override
     public void close() {
-        if (isClosed.getAndSet(true)) {
-            return;
+        isClosed = true;
+        parts.close();
+    }
+
+    /** Waits for a delivery without the lock, which the threads of the transport need. */
+    private void closeDeliveries() {
+        Lanes created;
+        synchronized (this) {
+            created = deliveries;
         }
-        try {
-            group.close();
-            synchronized (this) {
-                if (deliveries != null) {
-                    deliveries.close();
-                }
-            }
-        } finally {
-            admission.close();
-            transport.close();
-            storage.close();
-            onClosed.accept(this);
+        if (created != null) {
+            created.close();
         }
     }
 

@@ -101,9 +101,4 @@ final class MemberRequests {
     private Optional<CompletableFuture<NodeMessage.Granted>> outcomeOf(long id) {
         return Optional.ofNullable(requests.get(id)).map(Request::outcome);
     }
-
-    /** Fails all requests. */
-    void close(ConsensusError why) {
-        requests.keySet().forEach(id -> fail(id, why));
-    }
 }

@@ -10,6 +10,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.ReservedGroups;
 import io.quorate.runtime.host.NodeHandshake;
+import io.quorate.runtime.support.OpenResults;
 import io.quorate.runtime.support.PromptListener;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ final class NodeLoop {
     private final LeaderBalancer balancer;
     private final LogBudget logBudget;
     private final MemberRequests memberRequests;
+    private final OpenResults results = new OpenResults();
     private final long boot;
 
     private volatile boolean isStopped;
@@ -167,9 +169,14 @@ final class NodeLoop {
      */
     CompletableFuture<NodeMessage.Granted> askLeader(
             List<Member> members, LongFunction<NodeMessage> request) {
-        CompletableFuture<NodeMessage.Granted> outcome = new CompletableFuture<>();
+        CompletableFuture<NodeMessage.Granted> outcome = untilClosed(new CompletableFuture<>());
         onLoop(() -> memberRequests.send(members, request, outcome));
         return outcome;
+    }
+
+    /** Returns {@code result}, which fails if the node is closed first. */
+    <T> CompletableFuture<T> untilClosed(CompletableFuture<T> result) {
+        return results.add(result);
     }
 
     private void receive(Envelope envelope) {
@@ -242,6 +249,6 @@ final class NodeLoop {
 
     /** Fails the pending requests to other members. Call it after the lanes are closed. */
     void close() {
-        memberRequests.close(new ConsensusError.Closed());
+        results.failAll(new ConsensusError.Closed());
     }
 }
