@@ -101,10 +101,12 @@ final class Samples implements DigestPositions {
                 request.withState()
                         ? readingFor(request, now)
                         : Optional.of(CompletableFuture.completedFuture(Reading.NONE));
-        if (reading.isPresent() && reading.get().isCancelled()) {
+        // Asked once and first, since another thread may cancel the reading at any moment.
+        boolean isDone = reading.isPresent() && reading.get().isDone();
+        if (isDone && reading.get().isCancelled()) {
             return new Answer(Stage.MISSED, now);
         }
-        if (reading.isEmpty() || !reading.get().isDone() || now < request.position()) {
+        if (!isDone || now < request.position()) {
             boolean isReached =
                     now >= request.position() || (request.withState() && reading.isPresent());
             return new Answer(isReached ? Stage.WORKING : Stage.BEHIND, now);
@@ -156,8 +158,8 @@ final class Samples implements DigestPositions {
     synchronized boolean gave(long round, Bytes digest) {
         return Optional.ofNullable(wanted.get(round))
                 .map(asked -> asked.reading)
-                .filter(reading -> !reading.isCancelled())
-                .flatMap(reading -> reading.getNow(Reading.NONE).state())
+                .filter(reading -> reading.isDone() && !reading.isCancelled())
+                .flatMap(reading -> reading.join().state())
                 .filter(state -> state.digest().equals(digest))
                 .isPresent();
     }

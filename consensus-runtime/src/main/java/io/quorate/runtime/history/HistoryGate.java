@@ -18,6 +18,7 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
+import io.quorate.api.support.QueuedOnce;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.Incarnations;
 import io.quorate.runtime.host.Lanes;
@@ -28,7 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -84,7 +84,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     private final ConcurrentSkipListMap<NodeId, Contact.Refused> refused =
             new ConcurrentSkipListMap<>();
 
-    private final AtomicBoolean isPollQueued = new AtomicBoolean();
+    private final QueuedOnce polling;
     private volatile Supplier<Membership> membership;
     private volatile Consumer<ConsensusError> onFailure = error -> LOG.error("{}", error.message());
     private volatile boolean isRunning;
@@ -104,6 +104,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         this.store = store;
         this.transport = transport;
         this.lanes = lanes;
+        this.polling = new QueuedOnce(lanes::loop, this::poll);
         this.list = new MemberList(self, setup.members(), settings, store.record());
         this.bootstrap = new Bootstrap(store, list.listed(), settings, setup.rule());
         this.handshake = new HistoryHandshake(cluster, store, list, bootstrap, passes, transport);
@@ -251,12 +252,8 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     // ---- the loop lane ----
 
     private void wake() {
-        if (isRunning && isPollQueued.compareAndSet(false, true)) {
-            lanes.loop(
-                    () -> {
-                        isPollQueued.set(false);
-                        poll();
-                    });
+        if (isRunning) {
+            polling.request();
         }
     }
 

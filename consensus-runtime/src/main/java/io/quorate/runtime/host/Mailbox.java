@@ -142,6 +142,9 @@ final class Mailbox<T> {
     private void work() {
         List<T> batch;
         synchronized (this) {
+            if (closed) {
+                return;
+            }
             // The core and the host's tables have no locks, so two batches must never overlap.
             if (worker != null) {
                 throw Invariant.violation(
@@ -167,8 +170,8 @@ final class Mailbox<T> {
     }
 
     /**
-     * Rejects new items, waits for a batch that another thread is running, and returns the
-     * unprocessed items.
+     * Rejects new items and batches, waits for a batch that another thread is running, and returns
+     * the unprocessed items.
      */
     synchronized List<T> close() {
         closed = true;

@@ -71,10 +71,16 @@ public final class MemoryBudget {
                 return true;
             }
             long bytes = (long) OVERHEAD_BYTES * requests + commandBytes;
-            if (Math.max(0, own.get()) + bytes > bytesMax - used.get()) {
-                return false;
+            long before;
+            do {
+                before = used.get();
+                if (Math.max(0, own.get()) + bytes > bytesMax - before) {
+                    return false;
+                }
+            } while (!used.compareAndSet(before, before + bytes));
+            if (own.addAndGet(bytes) < 0) {
+                used.addAndGet(-bytes);
             }
-            change(bytes);
             return true;
         }
 

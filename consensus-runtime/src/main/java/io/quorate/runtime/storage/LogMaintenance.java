@@ -1,10 +1,10 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.api.support.QueuedOnce;
 import java.io.IOException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The background work of a {@link WalStorage}: it creates the spare segment, and reclaims the
@@ -21,8 +21,8 @@ final class LogMaintenance {
     private final boolean isShared;
     private final Relocation relocation;
     private final IdleWatch idleWatch;
-    private final AtomicBoolean isPrepareQueued = new AtomicBoolean();
-    private final AtomicBoolean isReclaimQueued = new AtomicBoolean();
+    private final QueuedOnce preparing;
+    private final QueuedOnce reclaiming;
 
     /**
      * Whether to remove unneeded segments after the next commit, for example because the last
@@ -43,6 +43,8 @@ final class LogMaintenance {
         this.filesLane = lanes.files();
         this.isShared = files.manifest().isShared();
         this.relocation = new Relocation(files, lane);
+        this.preparing = new QueuedOnce(filesLane, () -> run(files::prepare));
+        this.reclaiming = new QueuedOnce(filesLane, () -> run(this::reclaim));
         this.idleWatch = new IdleWatch(lanes.filesLater(), () -> inBackground(this::removeRetired));
     }
 
@@ -52,11 +54,11 @@ final class LogMaintenance {
      */
     void afterCommit() {
         idleWatch.onCommit();
-        if (files.wantsSpare()) {
+        boolean wantsSpare = files.wantsSpare();
+        if (wantsSpare) {
             prepareSoon();
-            reclaimDue |= isShared;
         }
-        if (reclaimDue || relocation.hasFinishedStep()) {
+        if (reclaimDue || (wantsSpare && isShared) || relocation.hasFinishedStep()) {
             reclaimDue = false;
             reclaimSoon();
         }
@@ -64,12 +66,12 @@ final class LogMaintenance {
 
     /** Queues the creation of a spare segment. */
     void prepareSoon() {
-        queueOnce(isPrepareQueued, files::prepare);
+        preparing.request();
     }
 
     /** Queues the removal of the segments that no group needs. */
     void reclaimSoon() {
-        queueOnce(isReclaimQueued, this::reclaim);
+        reclaiming.request();
     }
 
     private void reclaim() throws IOException {
@@ -132,31 +134,21 @@ final class LogMaintenance {
         }
     }
 
-    /** Queues a task unless it is queued already. A request while it runs queues it again. */
-    private void queueOnce(AtomicBoolean isQueued, FileTask task) {
-        if (!isQueued.getAndSet(true)) {
-            inBackground(
-                    () -> {
-                        isQueued.set(false);
-                        task.run();
-                    });
-        }
+    private void inBackground(FileTask task) {
+        filesLane.execute(() -> run(task));
     }
 
-    private void inBackground(FileTask task) {
-        filesLane.execute(
-                () -> {
-                    if (lane.failure() != null) {
-                        return;
-                    }
-                    try {
-                        task.run();
-                    } catch (IOException e) {
-                        lane.fail("the files of the log cannot be changed: " + e);
-                    } catch (RuntimeException | Error e) {
-                        lane.fail("the files of the log cannot be changed: " + e);
-                        throw e;
-                    }
-                });
+    private void run(FileTask task) {
+        if (lane.failure() != null) {
+            return;
+        }
+        try {
+            task.run();
+        } catch (IOException e) {
+            lane.fail("the files of the log cannot be changed: " + e);
+        } catch (RuntimeException | Error e) {
+            lane.fail("the files of the log cannot be changed: " + e);
+            throw e;
+        }
     }
 }

@@ -36,6 +36,10 @@ final class MemoryLog implements ReplicaLog {
     private final Executor notifier;
     private final Runnable onClose;
     private final ArrayDeque<Long> unreported = new ArrayDeque<>();
+
+    /** Held during calls of the listener, so that {@link #close} waits for them. */
+    private final Object reporting = new Object();
+
     private long durableLsn;
     private boolean closed;
 
@@ -83,16 +87,18 @@ final class MemoryLog implements ReplicaLog {
     }
 
     private void report() {
-        long lsn;
-        synchronized (records) {
-            if (closed || unreported.isEmpty()) {
-                return;
+        synchronized (reporting) {
+            long lsn;
+            synchronized (records) {
+                if (closed || unreported.isEmpty()) {
+                    return;
+                }
+                lsn = unreported.getLast();
+                unreported.clear();
+                durableLsn = lsn;
             }
-            lsn = unreported.getLast();
-            unreported.clear();
-            durableLsn = lsn;
+            listener.durable(lsn);
         }
-        listener.durable(lsn);
     }
 
     @Override
@@ -152,12 +158,14 @@ final class MemoryLog implements ReplicaLog {
 
     @Override
     public void close() {
-        synchronized (records) {
-            if (closed) {
-                return;
+        synchronized (reporting) {
+            synchronized (records) {
+                if (closed) {
+                    return;
+                }
+                closed = true;
+                durableLsn = records.lastLsn();
             }
-            closed = true;
-            durableLsn = records.lastLsn();
         }
         onClose.run();
     }

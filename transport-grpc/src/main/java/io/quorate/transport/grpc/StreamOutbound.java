@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
+import io.quorate.api.support.QueuedOnce;
 import io.quorate.transport.net.Link;
 import io.quorate.transport.net.Outbound;
 import io.quorate.transport.net.OutboundState;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +29,9 @@ final class StreamOutbound implements Outbound {
     private final EventLoop loop;
     private final OutboundState state;
     private final SendQueue queue;
-    private final AtomicBoolean drainScheduled = new AtomicBoolean();
+    private final QueuedOnce draining;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final int batchBytesMax;
-    private final Runnable drain = this::drain;
 
     /** The open connection, or the attempt in progress; null during the back-off. */
     private @Nullable OutboundConnection connection;
@@ -53,6 +52,7 @@ final class StreamOutbound implements Outbound {
         this.loop = context.threads().sender(channel);
         this.state = new OutboundState(link, channel, context.node(), Wire::itemBytes);
         this.queue = state.queue();
+        this.draining = new QueuedOnce(this::execute, this::drain);
         this.batchBytesMax =
                 Math.min(
                         context.settings().batchBytesMax(),
@@ -72,7 +72,8 @@ final class StreamOutbound implements Outbound {
         if (!queue.offer(envelope)) {
             return false;
         }
-        return drainScheduled.get() || !drainScheduled.compareAndSet(false, true) || execute(drain);
+        draining.request();
+        return true;
     }
 
     @Override
@@ -191,7 +192,7 @@ final class StreamOutbound implements Outbound {
     }
 
     private void drain() {
-        drainScheduled.set(false);
+
         OutboundConnection current = connection;
         while (current != null && current.isReady()) {
             List<Envelope> batch = queue.gather(batchBytesMax);
