@@ -36,6 +36,12 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     /** The number of batches in {@link #handedOver}, plus the one that is being delivered. */
     private final AtomicInteger handedOverCount = new AtomicInteger();
 
+    /**
+     * The call and the workers that use the session. The last of them closes it: from then on, a
+     * new connection of the peer no longer waits for the deliveries of this one.
+     */
+    private final AtomicInteger users = new AtomicInteger(1);
+
     /** Guards the sending half of the call, which gRPC does not synchronize. */
     private final Object writing = new Object();
 
@@ -115,6 +121,7 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     private void handOver(List<Envelope> batch) {
         handedOver.add(batch);
         if (handedOverCount.getAndIncrement() == 0) {
+            users.incrementAndGet();
             workers.execute(this::deliverHandedOver);
         }
     }
@@ -129,6 +136,14 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
             // more.
             end(Status.INTERNAL.withDescription("a batch could not be delivered"));
             throw e;
+        } finally {
+            leaveSession();
+        }
+    }
+
+    private void leaveSession() {
+        if (users.decrementAndGet() == 0) {
+            session.close();
         }
     }
 
@@ -182,6 +197,6 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
         synchronized (writing) {
             stop();
         }
-        session.close();
+        leaveSession();
     }
 }
