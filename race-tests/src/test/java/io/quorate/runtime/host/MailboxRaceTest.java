@@ -36,10 +36,14 @@ class MailboxRaceTest {
                 });
     }
 
-    @RaceTest(@Planted(in = Mailbox.class, right = "if (!postponed) { return; }", wrong = ""))
+    @RaceTest(
+            @Planted(
+                    in = Mailbox.class,
+                    right = "private void burstEnded() { synchronized (this) {",
+                    wrong = "private void burstEnded() { {"))
     void burstHoldsUpNoOtherThread() {
         explore(
-                150,
+                300,
                 () -> {
                     World world = new World();
                     world.mailbox.open();
@@ -60,9 +64,8 @@ class MailboxRaceTest {
         @Planted(in = Mailbox.class, right = "notifyAll();", wrong = ""),
         @Planted(
                 in = Mailbox.class,
-                right = "closed = true; awaitWorker();",
-                wrong = "closed = true;"),
-        @Planted(in = Mailbox.class, right = "synchronized List<T> close", wrong = "List<T> close")
+                right = "List<T> batch; synchronized (this) { if (closed) { return; }",
+                wrong = "List<T> batch; synchronized (this) {")
     })
     void closeAwaitsTheBatchAndReturnsTheRest() {
         explore(
@@ -84,6 +87,7 @@ class MailboxRaceTest {
                             world.lanes::settle,
                             () -> {
                                 List<Integer> left = world.mailbox.close();
+                                world.isClosed = true;
                                 seen.addAll(world.done);
                                 seen.addAll(left);
                             });
@@ -95,7 +99,13 @@ class MailboxRaceTest {
     private static final class World {
         final QueuedLanes lanes = new QueuedLanes();
         final List<Integer> done = new ArrayList<>();
-        final Mailbox<Integer> mailbox = new Mailbox<>(lanes, done::addAll);
+        final Mailbox<Integer> mailbox = new Mailbox<>(lanes, this::work);
+        volatile boolean isClosed;
+
+        private void work(List<Integer> batch) {
+            check(!isClosed, "no batch runs after the close");
+            done.addAll(batch);
+        }
 
         void checkAllDone() {
             lanes.settle();
