@@ -800,6 +800,7 @@
                 <dependency>io.quorate:consensus-runtime</dependency>
                 <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
                 <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
+                <dependency>org.junit.platform:junit-platform-commons</dependency>
               </ignoredNonTestScopedDependencies>
               <ignoredUsedUndeclaredDependencies>
                 <!-- Tests get it with the test kit. -->
