@@ -42,6 +42,7 @@ public final class ReplicaNode implements AutoCloseable {
 
     private static final long POLL_MILLIS = 5;
 
+    private final Object closeLock = new Object();
     private final ReplicaRuntime.Node node;
     private final NodeId self;
     private final TransportProvider transports;
@@ -358,10 +359,16 @@ public final class ReplicaNode implements AutoCloseable {
     /**
      * Transfers leadership of the groups that this node leads and that are not asleep, gives
      * submitted commands a moment to complete, and closes all replicas, the transport and the log.
-     * Does nothing the second time.
+     * A second call only waits for the first.
      */
     @Override
     public void close() {
+        synchronized (closeLock) {
+            closeAll();
+        }
+    }
+
+    private void closeAll() {
         adminPort.ifPresent(AdminPortProvider.Port::close);
         List<Open> all = List.copyOf(open.values());
         awaitAll(
