@@ -11,14 +11,30 @@ import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** XREAD or XREADGROUP with BLOCK. */
-record StreamRequest(StreamRead read) implements BlockingRequest {
+/**
+ * XREAD or XREADGROUP with BLOCK.
+ *
+ * @param ids the first id that the request has for each key
+ */
+record StreamRequest(StreamRead read, SortedMap<Bytes, Bytes> ids) implements BlockingRequest {
 
     private static final Bytes NEW_ENTRIES = Text.bytes(">");
     private static final Bytes STREAM_TYPE = new Reply(false).simple("stream").bytes();
+
+    private static StreamRequest of(StreamRead read) {
+        List<Bytes> keys = read.keys();
+        SortedMap<Bytes, Bytes> ids = new TreeMap<>();
+        for (int i = 0; i < keys.size(); i++) {
+            ids.putIfAbsent(keys.get(i), read.request().get(read.firstKey() + keys.size() + i));
+        }
+        return new StreamRequest(read, ids);
+    }
 
     static Optional<BlockingRequest> parse(Request request) {
         StreamRead read = StreamRead.parse(request);
@@ -27,7 +43,7 @@ record StreamRequest(StreamRead read) implements BlockingRequest {
         boolean mayBlock =
                 read.blockMillis() != StreamRead.NOT_BLOCKING
                         && (read.group() == null || ids.stream().allMatch(NEW_ENTRIES::equals));
-        return mayBlock ? Optional.of(new StreamRequest(read)) : Optional.empty();
+        return mayBlock ? Optional.of(of(read)) : Optional.empty();
     }
 
     @Override
@@ -79,14 +95,14 @@ record StreamRequest(StreamRead read) implements BlockingRequest {
     public BlockingRequest afterNil(List<Bytes> replies) {
         return read.lastIdsRequest().isEmpty()
                 ? this
-                : new StreamRequest(StreamRead.parse(read.startingAfter(replies.get(1))));
+                : of(StreamRead.parse(read.startingAfter(replies.get(1))));
     }
 
     @Override
     public List<Request> retry(Bytes key) {
         List<Bytes> parts = new ArrayList<>(request().parts().subList(0, read.firstKey()));
         parts.add(key);
-        parts.add(request().get(read.firstKey() + keys().size() + keys().indexOf(key)));
+        parts.add(Objects.requireNonNull(ids.get(key)));
         return read.group() == null
                 ? List.of(new Request(parts))
                 : List.of(
