@@ -471,7 +471,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         failRepairs(new ConsensusError.Closed());
         open.values().forEach(group -> group.host().replica().ifPresent(HostedReplica::beginClose));
         try {
-            List.copyOf(open.values()).forEach(HostedGroup::close);
+            List.copyOf(open.values()).forEach(HostedGroup::closeAndWait);
         } finally {
             repair.close();
             node.transport().close();

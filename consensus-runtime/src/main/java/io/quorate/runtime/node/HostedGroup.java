@@ -17,6 +17,8 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.session.ReplicaSessions;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private final ReplicaSessions sessions;
     private final SwitchableEngine engine;
     private final OpenParts parts = new OpenParts();
+    private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean isClosed;
     private volatile boolean hasMessage;
 
@@ -186,13 +190,30 @@ final class HostedGroup implements ReplicaRuntime.Group {
         close();
     }
 
-    /**
-     * Also waits if another thread is closing the group, since the node closes its storage next.
-     */
     @Override
     public void close() {
         isClosed = true;
-        parts.close();
+        if (closer.compareAndSet(null, Thread.currentThread())) {
+            try {
+                parts.close();
+            } finally {
+                closed.countDown();
+            }
+        }
+    }
+
+    /**
+     * Also waits if another thread is closing the group, since the node closes its storage next.
+     */
+    void closeAndWait() {
+        close();
+        try {
+            if (!Thread.currentThread().equals(closer.get())) {
+                closed.await();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Waits for a delivery without the lock, which the threads of the transport need. */
