@@ -52,7 +52,9 @@ class ExportedHistoryTest {
         assertThat(operations.size()).isGreaterThan(OPS);
         assertThat(read).isNotEmpty();
         assertThat(written).doesNotHaveDuplicates().containsAll(read);
-        assertThat(Files.readAllLines(history.resolve("elle.edn"))).hasSize(2 * operations.size());
+        assertThat(Files.readAllLines(history.resolve("elle.edn")))
+                .filteredOn(line -> line.contains(":type :ok"))
+                .hasSize(operations.size());
     }
 
     private static List<JsonElement> valuesIn(JsonElement value) {

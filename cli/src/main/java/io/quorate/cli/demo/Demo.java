@@ -63,14 +63,16 @@ final class Demo {
         History history = History.kept();
         Load load = workload.load(options.ops, options.seed, history);
         Files.createDirectories(folder);
-        DemoReport report = run(workload, load);
-        HistoryFiles.write(history, folder);
-        log(
-                "the history is in "
-                        + folder.resolve(HistoryFiles.ELLE)
-                        + " and "
-                        + folder.resolve(HistoryFiles.PORCUPINE));
-        return report;
+        try {
+            return run(workload, load);
+        } finally {
+            HistoryFiles.write(history, folder);
+            log(
+                    "the history is in "
+                            + folder.resolve(HistoryFiles.ELLE)
+                            + " and "
+                            + folder.resolve(HistoryFiles.PORCUPINE));
+        }
     }
 
     private DemoReport run(Workload workload, Load load) throws IOException, InterruptedException {

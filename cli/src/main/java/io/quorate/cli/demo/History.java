@@ -5,7 +5,10 @@ import io.quorate.kv.client.KvClientException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -71,14 +74,28 @@ public final class History {
 
     /** One transaction. Its steps are recorded by one thread at a time. */
     public final class Transaction {
-        private final List<Step> steps = new ArrayList<>();
+        private final List<Step> steps = new CopyOnWriteArrayList<>();
         private int client;
+        private int failedAttempts;
 
         private Transaction() {}
 
-        /** Forgets the steps of an attempt that has certainly failed. */
+        /**
+         * Begins an attempt. The steps of the last one become a failed transaction of their own.
+         */
         public void retry() {
-            steps.clear();
+            if (!steps.isEmpty()) {
+                Transaction failed = begin();
+                failed.steps.addAll(steps);
+                add(Type.FAIL, failed);
+                steps.clear();
+                failedAttempts++;
+            }
+        }
+
+        /** With this number, each attempt can write other values. */
+        public int failedAttempts() {
+            return failedAttempts;
         }
 
         public void read(String key, @Nullable String value) {
@@ -154,8 +171,16 @@ public final class History {
         }
     }
 
-    /** The events in the order of real time. */
+    /** The events in the order of real time. What is still open ends with an unknown outcome. */
     synchronized List<Event> events() {
-        return List.copyOf(events);
+        Set<Transaction> open = new LinkedHashSet<>();
+        for (Event event : events) {
+            if (!open.remove(event.transaction)) {
+                open.add(event.transaction);
+            }
+        }
+        List<Event> all = new ArrayList<>(events);
+        open.forEach(transaction -> all.add(new Event(Type.INFO, transaction)));
+        return all;
     }
 }

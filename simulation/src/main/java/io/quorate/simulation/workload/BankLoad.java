@@ -111,10 +111,16 @@ final class BankLoad implements Load {
                 Values.FAMILY, key(0), Optional.of(key(ACCOUNTS)), 2 * ACCOUNTS, false, false);
     }
 
-    private static List<Long> balances(Transaction recorded, RangeResult all) {
+    private List<Long> balances(Transaction recorded, RangeResult all) {
         List<Long> balances = new ArrayList<>();
         for (KvEntry entry : all.entries()) {
             balances.add(Values.read(recorded, entry.key(), Optional.of(entry.value())));
+        }
+        for (int account = 0; account < ACCOUNTS; account++) {
+            Bytes key = key(account);
+            if (all.entries().stream().noneMatch(entry -> entry.key().equals(key))) {
+                recorded.read(key.toUtf8(), null);
+            }
         }
         return balances;
     }

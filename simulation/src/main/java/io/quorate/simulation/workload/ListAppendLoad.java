@@ -87,7 +87,8 @@ final class ListAppendLoad implements Load {
             if (readsOnly || random.nextBoolean()) {
                 steps.add(new Read(list, Values.readList(recorded, key(list), value)));
             } else {
-                long appended = (long) number * STEPS_MAX + i + 1;
+                long appended =
+                        ((long) recorded.failedAttempts() * ops + number) * STEPS_MAX + i + 1;
                 attempt.put(Values.FAMILY, key(list), Values.appended(value, appended));
                 recorded.append(key(list).toUtf8(), appended);
                 steps.add(new Append(list, appended));

@@ -38,11 +38,9 @@ final class Values {
         return text.map(each -> Long.parseLong(each.substring(0, each.indexOf(' ')))).orElse(0L);
     }
 
-    /**
-     * Records that a number is written, and returns it as a value that no other operation writes.
-     */
+    /** Records that a number is written, and returns it as a value that no other attempt writes. */
     static Bytes written(Transaction recorded, Bytes key, long number, int operation) {
-        String text = number + " by " + operation;
+        String text = number + " by " + operation + "." + recorded.failedAttempts();
         recorded.write(key.toUtf8(), text);
         return Bytes.utf8(text);
     }
