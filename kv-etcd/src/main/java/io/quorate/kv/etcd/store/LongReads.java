@@ -113,6 +113,7 @@ final class LongReads {
             matches += part.matches();
             CompletableFuture<Void> added =
                     sort == null ? out.add(take(part.entries())) : sort.add(part.entries());
+            routes.delayScansUntil(added);
             added.thenRun(() -> goOnAfter(part))
                     .whenComplete((nothing, failure) -> failWith(failure, result));
         }

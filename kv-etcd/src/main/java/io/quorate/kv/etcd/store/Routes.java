@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Sends requests to the program. Each kind has its own batcher, so none waits for another. */
 final class Routes {
@@ -47,6 +48,9 @@ final class Routes {
     private final RequestBatcher laterParts;
     private final RequestBatcher watches;
 
+    /** Completes when the spool's thread has taken the parts that were read so far. */
+    private volatile CompletableFuture<?> spooling = CompletableFuture.completedFuture(null);
+
     Routes(KvNode node, StoreLoops loops, Revisions revisions, BufferLimit buffers) {
         this.node = node;
         this.revisions = revisions;
@@ -58,12 +62,15 @@ final class Routes {
         this.writes = writing(loops.calls(), calls);
         this.renewals = writing(loops.calls(), renewing);
         this.gets = reading(loops.calls(), calls::query);
-        this.scans = reading(loops.scans(), scanning::query);
+        this.scans =
+                reading(
+                        loops.scans(),
+                        call -> afterSpooling(loops.scans(), () -> scanning.query(call)));
         this.comparisons = reading(loops.scans(), scanning::search);
         this.confirmations = reading(loops.scans(), scanning::query);
-        this.staleReads = local(loops.scans(), KvNode.QueryPool.READS);
-        this.laterParts = local(loops.scans(), KvNode.QueryPool.READS);
-        this.watches = local(loops.watches(), KvNode.QueryPool.WATCHES);
+        this.staleReads = localScans(loops.scans());
+        this.laterParts = localScans(loops.scans());
+        this.watches = batcher(loops.watches(), local(loops.watches(), KvNode.QueryPool.WATCHES));
     }
 
     private RequestBatcher writing(CallLoop loop, ProgramCalls program) {
@@ -114,18 +121,31 @@ final class Routes {
                 .build();
     }
 
-    private RequestBatcher local(CallLoop loop, KvNode.QueryPool pool) {
-        return batcher(
-                loop,
-                requests -> {
-                    List<Bytes> arguments =
-                            List.of(EtcdProgram.READ, Bytes.wrap(requests.encode()));
-                    return node.queryLocally(
-                                    new io.quorate.kv.ProgramCall(EtcdProgram.NAME, arguments),
-                                    pool)
-                            .thenApply(reply -> decode(reply, revisions::observeApplied))
-                            .whenCompleteAsync((reply, failure) -> {}, loop);
-                });
+    /** Holds back further scans, whose parts would pile up in front of the spool's thread. */
+    void delayScansUntil(CompletableFuture<?> spooled) {
+        if (!spooled.isDone()) {
+            spooling = spooled.handle((done, failure) -> null);
+        }
+    }
+
+    private <T> CompletionStage<T> afterSpooling(CallLoop loop, Supplier<CompletionStage<T>> scan) {
+        CompletableFuture<?> awaited = spooling;
+        return awaited.isDone() ? scan.get() : awaited.thenComposeAsync(done -> scan.get(), loop);
+    }
+
+    private RequestBatcher localScans(CallLoop loop) {
+        RequestBatcher.Destination store = local(loop, KvNode.QueryPool.READS);
+        return batcher(loop, requests -> afterSpooling(loop, () -> store.call(requests)));
+    }
+
+    private RequestBatcher.Destination local(CallLoop loop, KvNode.QueryPool pool) {
+        return requests -> {
+            List<Bytes> arguments = List.of(EtcdProgram.READ, Bytes.wrap(requests.encode()));
+            return node.queryLocally(
+                            new io.quorate.kv.ProgramCall(EtcdProgram.NAME, arguments), pool)
+                    .thenApply(reply -> decode(reply, revisions::observeApplied))
+                    .whenCompleteAsync((reply, failure) -> {}, loop);
+        };
     }
 
     private RequestBatcher batcher(CallLoop loop, RequestBatcher.Destination destination) {

@@ -18,17 +18,22 @@ import io.quorate.kv.etcd.v3.WatchCreateRequest;
 import io.quorate.kv.etcd.v3.WatchRequest;
 import io.quorate.kv.etcd.v3.WatchResponse;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.batch.CallLoop;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -94,6 +99,44 @@ class SpoolTest {
 
     private RangeResponse range(RangeRequest.Builder request) {
         return call(spooled -> node.store.range(request.build(), spooled));
+    }
+
+    @Test
+    void scansWaitWhileTheSpoolIsBehind() {
+        Deque<Runnable> stalled = new ArrayDeque<>();
+        spool =
+                new Spool(
+                        () -> folder,
+                        64 << 20,
+                        new CallLoop() {
+                            @Override
+                            public void execute(Runnable task) {
+                                stalled.add(task);
+                            }
+
+                            @Override
+                            public Future<?> schedule(Runnable task, long delay, TimeUnit unit) {
+                                return node.schedule(task, delay, unit);
+                            }
+
+                            @Override
+                            public long nanoTime() {
+                                return node.nanoTime();
+                            }
+                        },
+                        () -> {});
+        List<CompletableFuture<RangeResponse>> ranges = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            ranges.add(node.store.range(prefix("k/").build(), spool.openReply()));
+            node.put("other", "writes go on");
+        }
+        assertThat(stalled).hasSize(1);
+
+        while (!stalled.isEmpty()) {
+            stalled.remove().run();
+            node.put("other", "writes go on");
+        }
+        assertThat(ranges).allSatisfy(range -> assertThat(range).isCompleted());
     }
 
     @Test
