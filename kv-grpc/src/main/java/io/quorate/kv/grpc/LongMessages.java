@@ -142,6 +142,10 @@ public final class LongMessages {
         private ByteBuf piece = Unpooled.EMPTY_BUFFER;
 
         private boolean isReading;
+
+        /** What is taken from the stream's window until the next piece is read. */
+        private long withheld;
+
         private @Nullable ChannelPromise written;
 
         Payload(
@@ -192,11 +196,14 @@ public final class LongMessages {
          * Netty asks for data as long as the stream's window is open, so it is closed meanwhile.
          */
         private void readNextPiece(ChannelHandlerContext context) {
+            int window =
+                    grpc.encoder().flowController().windowSize(grpc.connection().stream(stream));
+            withheld += window;
+            changeWindow(-window);
             if (isReading) {
-                throw new IllegalStateException("the client has exceeded the largest window");
+                return;
             }
             isReading = true;
-            changeWindow(-Integer.MAX_VALUE);
             int size = Math.min(PIECE_BYTES, bytesLeft);
             CompletableFuture.supplyAsync(() -> read(size), reader)
                     .thenAcceptAsync(read -> resume(context, read), context.executor())
@@ -222,7 +229,8 @@ public final class LongMessages {
         private void resume(ChannelHandlerContext context, byte[] read) {
             piece = Unpooled.wrappedBuffer(read);
             isReading = false;
-            changeWindow(Integer.MAX_VALUE);
+            changeWindow(Math.toIntExact(withheld));
+            withheld = 0;
             context.channel().flush();
         }
 
