@@ -116,7 +116,8 @@ final class GrpcConnection implements KvConnection {
         AtomicReference<LoadedTls> newest = new AtomicReference<>(reloading.get());
         ChannelCredentials credentials =
                 NettySslContextChannelCredentials.create(
-                        ReloadingSslContext.forClient(tls.from(newest::get)));
+                        ReloadingSslContext.forClient(
+                                tls.source().isPresent() ? tls : tls.from(newest::get)));
         return NettyChannelBuilder.forTarget(target, credentials)
                 .setNameResolverArg(HostResolver.PREPARATION, () -> newest.set(reloading.get()));
     }
@@ -298,10 +299,14 @@ final class GrpcConnection implements KvConnection {
         GrpcMethods.of(KvMethod.WRITE);
     }
 
-    /** Skips the channel's own reconnect backoff, which can last minutes. */
+    /**
+     * Skips the channel's own reconnect backoff, which can last minutes. A channel without a
+     * connection also resolves anew, and so reloads the files of TLS, before it connects.
+     */
     @Override
     public void reconnect() {
-        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+        ConnectivityState state = channel.getState(false);
+        if (state == ConnectivityState.TRANSIENT_FAILURE || state == ConnectivityState.IDLE) {
             channel.enterIdle();
         }
     }
