@@ -137,16 +137,20 @@ class GrpcConnectionTest {
     }
 
     @Test
-    void connectsAgainWhereAConnectionHasFailed() {
+    void resolvesAnewOnlyWithoutAConnection() {
         GrpcConnection connection = connection();
+        List<ConnectivityState> idled = new ArrayList<>();
         for (ConnectivityState state : ConnectivityState.values()) {
             channel.state = state;
             channel.idled = 0;
             connection.reconnect();
-            assertThat(channel.idled)
-                    .as("%s", state)
-                    .isEqualTo(state == ConnectivityState.TRANSIENT_FAILURE ? 1 : 0);
+            if (channel.idled > 0) {
+                idled.add(state);
+            }
         }
+        assertThat(idled)
+                .containsExactlyInAnyOrder(
+                        ConnectivityState.TRANSIENT_FAILURE, ConnectivityState.IDLE);
     }
 
     private static void assertCouldNotBegin(KvFailure failure) {
