@@ -261,7 +261,7 @@ final class RocksKvStore implements KvStore {
         return locks.read(() -> database().size(handle(columnFamily)));
     }
 
-    private ColumnFamilyHandle handle(String columnFamily) {
+    ColumnFamilyHandle handle(String columnFamily) {
         return family(columnFamily).handle();
     }
 

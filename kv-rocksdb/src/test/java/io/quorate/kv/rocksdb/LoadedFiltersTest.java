@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -34,10 +33,7 @@ class LoadedFiltersTest {
             store.apply(puts);
         }
         try (RocksKvStore store = Stores.open(scratch.resolve("store"), false, Map.of())) {
-            RocksDB db = store.database().rocksDb();
-            for (ColumnFamilyHandle family : store.database().found().values()) {
-                db.compactRange(family);
-            }
+            store.database().rocksDb().compactRange(store.handle(Stores.MAIN));
         }
         try (RocksKvStore store = Stores.open(scratch.resolve("store"), false, Map.of())) {
             RocksDB db = store.database().rocksDb();
