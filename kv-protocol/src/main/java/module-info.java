@@ -8,6 +8,7 @@ module io.quorate.kv.protocol {
 
     exports io.quorate.kv.migration;
     exports io.quorate.kv.protocol;
+    exports io.quorate.kv.protocol.access;
     exports io.quorate.kv.protocol.batch;
     exports io.quorate.kv.protocol.traffic;
 

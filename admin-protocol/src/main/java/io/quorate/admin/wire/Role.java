@@ -7,7 +7,9 @@ import java.util.Locale;
  * it. Each call of the protocol needs one role.
  */
 public enum Role {
-    /** May read data and the status of nodes. */
+    /** May read the status and the metrics of nodes, and no data. */
+    MONITOR,
+    /** May read data. */
     READ,
     /** May write data. */
     WRITE,

@@ -9,16 +9,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Authenticates and authorizes callers; no other class decides that. If a port has users, an action
- * needs a user with its role. An administrative call must also come from an address that {@link
- * AdminAccess} allows.
+ * Authenticates callers, and checks their roles. If a port has users, an action needs a user with
+ * its role. An administrative call must also come from an address that {@link AdminAccess} allows.
  *
  * <p>A caller is local if its address is a loopback address. So all callers that come through a
  * proxy on this machine are local.
  */
 public final class Guard {
 
-    private final Optional<? extends Supplier<Users>> users;
+    private final Optional<? extends Supplier<? extends UserLookup>> users;
     private final AdminAccess access;
     private final String opening;
     private final Supplier<Instant> clock;
@@ -30,7 +29,7 @@ public final class Guard {
      * @param opening the setting that allows local administration, as an operator writes it
      */
     public Guard(
-            Optional<? extends Supplier<Users>> users,
+            Optional<? extends Supplier<? extends UserLookup>> users,
             AdminAccess access,
             String opening,
             Supplier<Instant> clock) {
@@ -38,11 +37,6 @@ public final class Guard {
         this.access = access;
         this.opening = opening;
         this.clock = clock;
-    }
-
-    /** Whether callers must identify themselves. */
-    public boolean hasUsers() {
-        return users.isPresent();
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The users of a node: the content of one file. */
-public final class Users {
+public final class Users implements UserLookup {
 
     private final Map<String, List<Credential.ByToken>> tokens = new HashMap<>();
     private final List<Credential.ByCertificate> certificates = new ArrayList<>();
@@ -31,16 +31,22 @@ public final class Users {
      * @param problem the reason why it is unknown, without any part of its token or certificate
      */
     public record Finding(Optional<User> user, String problem) {
-        static Finding of(User user) {
+        public static Finding of(User user) {
             return new Finding(Optional.of(user), "");
         }
 
-        static Finding nobody(String problem) {
+        public static Finding nobody(String problem) {
             return new Finding(Optional.empty(), problem);
         }
     }
 
-    /** Finds the user of a caller. If the caller sends a token, its certificate is ignored. */
+    /** Whether a line names this user. */
+    public boolean has(String name) {
+        return tokens.containsKey(name)
+                || certificates.stream().anyMatch(line -> line.user().name().equals(name));
+    }
+
+    @Override
     public Finding find(Caller caller, Instant now) {
         if (caller.token().isPresent()) {
             return byToken(caller.token().get(), now);

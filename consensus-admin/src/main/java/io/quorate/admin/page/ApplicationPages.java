@@ -108,7 +108,7 @@ public final class ApplicationPages implements AutoCloseable {
     }
 
     private Reply index(Request request) {
-        return guard.refusal(request.caller(), Role.READ, request.path())
+        return guard.refusal(request.caller(), Role.MONITOR, request.path())
                 .map(Reply::refusal)
                 .orElseGet(
                         () ->

@@ -48,23 +48,23 @@ public final class Pages {
         this.cluster = new ClusterPages(view);
         this.view = view;
         Probes probes = new Probes(view, guard);
-        add("/", Role.READ, request -> file("index.html", "text/html"));
-        add("/page.css", Role.READ, request -> file("page.css", "text/css"));
+        add("/", Role.MONITOR, request -> file("index.html", "text/html"));
+        add("/page.css", Role.MONITOR, request -> file("page.css", "text/css"));
         for (String script : SCRIPTS) {
-            add("/" + script, Role.READ, request -> file(script, "text/javascript"));
+            add("/" + script, Role.MONITOR, request -> file(script, "text/javascript"));
         }
         forEverybody("/health/live", probes::live);
         forEverybody("/health/ready", probes::ready);
-        add("/status", Role.READ, request -> Reply.json(StatusJson.of("", view.status())));
-        add("/cluster", Role.READ, this::cluster);
-        add("/cluster/past", Role.READ, this::clusterPast);
-        add("/history", Role.READ, this::history);
-        add("/events", Role.READ, this::events);
+        add("/status", Role.MONITOR, request -> Reply.json(StatusJson.of("", view.status())));
+        add("/cluster", Role.MONITOR, this::cluster);
+        add("/cluster/past", Role.MONITOR, this::clusterPast);
+        add("/history", Role.MONITOR, this::history);
+        add("/events", Role.MONITOR, this::events);
     }
 
     /** Adds a page that an administrator may change by {@code PUT}, before the first request. */
     public void addChangeable(String path, Function<Request, Reply> answer) {
-        byPath.put(path, new Page(Optional.of(Role.READ), Optional.of(Role.ADMIN), answer));
+        byPath.put(path, new Page(Optional.of(Role.MONITOR), Optional.of(Role.ADMIN), answer));
     }
 
     /** Adds a page, before the first request. */

@@ -55,7 +55,8 @@ final class Probes {
     private Reply failure(Request request, String verdict, String reason) {
         boolean isHidden =
                 view.hasPrivateReasons()
-                        && guard.refusal(request.caller(), Role.READ, request.path()).isPresent();
+                        && guard.refusal(request.caller(), Role.MONITOR, request.path())
+                                .isPresent();
         return Reply.text(503, isHidden ? verdict : verdict + ": " + reason);
     }
 

@@ -231,7 +231,7 @@ final class PortMethods extends HandlerRegistry {
         String name = method.substring(method.indexOf('/') + 1);
         return method.startsWith(ADMIN)
                 ? adminRefusal(call, name)
-                : logged(call, name, guard.refusal(call.caller(), Role.READ, name));
+                : logged(call, name, guard.refusal(call.caller(), Role.MONITOR, name));
     }
 
     private Optional<CallFailure> adminRefusal(PortCall call, String name) {

@@ -9,12 +9,17 @@ import io.quorate.admin.v1.ChangeMembersRequest;
 import io.quorate.admin.v1.Engine;
 import io.quorate.admin.v1.FoundReply;
 import io.quorate.admin.v1.FoundRequest;
+import io.quorate.admin.v1.GetUsersRequest;
+import io.quorate.admin.v1.LoginReply;
+import io.quorate.admin.v1.LoginRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
+import io.quorate.admin.v1.SetUsersReply;
 import io.quorate.admin.v1.TakeSnapshotReply;
 import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipReply;
 import io.quorate.admin.v1.TransferLeadershipRequest;
+import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ClusterHealthRequest;
 import io.quorate.kv.v1.DigestsReply;
@@ -112,25 +117,25 @@ public final class KvMethod<Q extends Message, A extends Message> {
     public static final KvMethod<StatusRequest, StatusReply> STATUS =
             call(
                     "Status",
-                    KvRole.READ,
+                    KvRole.MONITOR,
                     StatusRequest.getDefaultInstance(),
                     StatusReply.getDefaultInstance());
     public static final KvMethod<StatisticsRequest, StatisticsReply> STATISTICS =
             call(
                     "Statistics",
-                    KvRole.READ,
+                    KvRole.MONITOR,
                     StatisticsRequest.getDefaultInstance(),
                     StatisticsReply.getDefaultInstance());
     public static final KvMethod<ClusterHealthRequest, ClusterHealthReply> CLUSTER_HEALTH =
             call(
                     "ClusterHealth",
-                    KvRole.READ,
+                    KvRole.MONITOR,
                     ClusterHealthRequest.getDefaultInstance(),
                     ClusterHealthReply.getDefaultInstance());
     public static final KvMethod<PingRequest, PingReply> PING =
             call(
                     "Ping",
-                    KvRole.READ,
+                    KvRole.MONITOR,
                     PingRequest.getDefaultInstance(),
                     PingReply.getDefaultInstance());
     public static final KvMethod<SetFaultRequest, SetFaultReply> SET_FAULT =
@@ -212,6 +217,27 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     FoundRequest.getDefaultInstance(),
                     FoundReply.getDefaultInstance());
 
+    public static final KvMethod<GetUsersRequest, UserTable> GET_USERS =
+            call(
+                    "GetUsers",
+                    KvRole.ADMIN,
+                    GetUsersRequest.getDefaultInstance(),
+                    UserTable.getDefaultInstance());
+    public static final KvMethod<UserTable, SetUsersReply> SET_USERS =
+            call(
+                    "SetUsers",
+                    KvRole.ADMIN,
+                    UserTable.getDefaultInstance(),
+                    SetUsersReply.getDefaultInstance());
+
+    /** Turns a password into a token. Its caller needs no role. */
+    public static final KvMethod<LoginRequest, LoginReply> LOGIN =
+            call(
+                    "Login",
+                    KvRole.MONITOR,
+                    LoginRequest.getDefaultInstance(),
+                    LoginReply.getDefaultInstance());
+
     private static final List<KvMethod<?, ?>> ALL =
             List.of(
                     WRITE,
@@ -238,7 +264,10 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     CHANGE_ENGINE,
                     TAKE_SNAPSHOT,
                     BACKUP,
-                    FOUND);
+                    FOUND,
+                    GET_USERS,
+                    SET_USERS,
+                    LOGIN);
 
     private final String name;
     private final KvRole needs;

@@ -4,7 +4,7 @@ import io.quorate.admin.wire.Role;
 
 /**
  * The permissions of a caller, if callers must authenticate. Each role includes the roles before
- * it. Each call of the protocol needs one role.
+ * it, and {@link #MONITOR}. Each call of the protocol needs one role.
  */
 public enum KvRole {
     /** May read data and the status of nodes. */
@@ -16,7 +16,9 @@ public enum KvRole {
      */
     NODE,
     /** May make administrative calls. */
-    ADMIN;
+    ADMIN,
+    /** May read the status and the metrics of nodes, and no data. */
+    MONITOR;
 
     /** Whether a caller with this role may make calls that need {@code needed}. */
     public boolean includes(KvRole needed) {

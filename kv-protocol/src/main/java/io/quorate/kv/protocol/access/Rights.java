@@ -1,0 +1,186 @@
+package io.quorate.kv.protocol.access;
+
+import io.quorate.admin.v1.Grant;
+import io.quorate.admin.v1.Grant.Space;
+import io.quorate.admin.v1.RedisLimits;
+import io.quorate.admin.v1.StoredUser;
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.program.KeyRanges;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvRole;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What one user may do, in all protocols. Immutable. */
+public final class Rights {
+
+    /** The policy that stands for the role {@code admin}. */
+    public static final String ROOT_POLICY = "root";
+
+    /** A space, or one column family in it. */
+    private record Area(Space space, String columnFamily, boolean isForWriting) {}
+
+    private final String user;
+    private final Optional<KvRole> role;
+    private final Optional<KvFailure> refusal;
+    private final StoredUser stored;
+    private final Map<Area, KeyRanges> granted = new HashMap<>();
+
+    private Rights(
+            String user, Optional<KvRole> role, Optional<KvFailure> refusal, StoredUser stored) {
+        this.user = user;
+        this.role = role;
+        this.refusal = refusal;
+        this.stored = stored;
+    }
+
+    /** The rights of a user who has a role and nothing else. */
+    public static Rights ofRole(String user, KvRole role) {
+        return new Rights(
+                user, Optional.of(role), Optional.empty(), StoredUser.getDefaultInstance());
+    }
+
+    /** The rights of a caller who is not admitted: none. */
+    public static Rights ofUnknown(String problem) {
+        return new Rights(
+                "",
+                Optional.empty(),
+                Optional.of(KvFailure.answer(KvErrorCode.UNAUTHENTICATED, problem, false)),
+                StoredUser.getDefaultInstance());
+    }
+
+    /** The rights of a stored user, whose policies have these grants. */
+    public static Rights of(StoredUser user, List<Grant> ofPolicies) {
+        KvRole role =
+                user.getPoliciesList().contains(ROOT_POLICY)
+                        ? KvRole.ADMIN
+                        : roleNamed(user.getRole()).orElse(KvRole.MONITOR);
+        Rights rights = new Rights(user.getName(), Optional.of(role), Optional.empty(), user);
+        user.getGrantsList().forEach(rights::add);
+        ofPolicies.forEach(rights::add);
+        rights.granted.replaceAll(
+                (area, keys) -> keys.union(rights.granted(area.space(), "", area.isForWriting())));
+        return rights;
+    }
+
+    public static Optional<KvRole> roleNamed(String word) {
+        return Stream.of(KvRole.values()).filter(role -> role.word().equals(word)).findFirst();
+    }
+
+    private void add(Grant grant) {
+        KeyRanges keys = Grants.keysOf(grant);
+        if (grant.getRead()) {
+            granted.merge(
+                    new Area(grant.getSpace(), grant.getColumnFamily(), false),
+                    keys,
+                    KeyRanges::union);
+        }
+        if (grant.getWrite()) {
+            granted.merge(
+                    new Area(grant.getSpace(), grant.getColumnFamily(), true),
+                    keys,
+                    KeyRanges::union);
+        }
+    }
+
+    public boolean isKnown() {
+        return refusal.isEmpty();
+    }
+
+    /** Why the caller is not admitted, with the code {@code UNAUTHENTICATED}. */
+    public Optional<KvFailure> refusal() {
+        return refusal;
+    }
+
+    /** Empty unless the caller {@link #isKnown}. */
+    public String user() {
+        return user;
+    }
+
+    /** Every known user has at least {@link KvRole#MONITOR}. */
+    public Optional<KvRole> role() {
+        return role;
+    }
+
+    /** Whether the user has a role, and so its rights for all keys. */
+    public boolean has(KvRole needed) {
+        return role.isPresent() && role.get().includes(needed);
+    }
+
+    /** Whether the user may flush or drop as a whole what it may write. */
+    public boolean mayDestroy() {
+        return has(KvRole.WRITE) || stored.getMayDestroy();
+    }
+
+    /** The keys that the user may read in a space without column families. */
+    public KeyRanges readable(Space space) {
+        return readable(space, "");
+    }
+
+    public KeyRanges writable(Space space) {
+        return writable(space, "");
+    }
+
+    public KeyRanges readable(Space space, String columnFamily) {
+        return has(KvRole.READ) ? KeyRanges.ALL : granted(space, columnFamily, false);
+    }
+
+    public KeyRanges writable(Space space, String columnFamily) {
+        return has(KvRole.WRITE) ? KeyRanges.ALL : granted(space, columnFamily, true);
+    }
+
+    private KeyRanges granted(Space space, String columnFamily, boolean isForWriting) {
+        KeyRanges keys = granted.get(new Area(space, columnFamily, isForWriting));
+        return keys != null
+                ? keys
+                : granted.getOrDefault(new Area(space, "", isForWriting), KeyRanges.NONE);
+    }
+
+    /** Whether the user may read any key of a space. */
+    public boolean mayReadSome(Space space) {
+        return has(KvRole.READ) || isGranted(space, false);
+    }
+
+    public boolean mayWriteSome(Space space) {
+        return has(KvRole.WRITE) || isGranted(space, true);
+    }
+
+    private boolean isGranted(Space space, boolean isForWriting) {
+        for (Area area : granted.keySet()) {
+            if (area.space() == space && area.isForWriting() == isForWriting) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** What narrows these rights in Redis's protocol. */
+    public Optional<RedisLimits> redisLimits() {
+        return stored.hasRedisLimits() ? Optional.of(stored.getRedisLimits()) : Optional.empty();
+    }
+
+    /** Whether the user is in the replicated state, and so may have grants. */
+    public boolean isStored() {
+        return stored.hasSecrets();
+    }
+
+    /** Random bytes that belong to a user who {@link #isStored}, and that it does not know. */
+    public Bytes salt() {
+        return Grants.bytes(stored.getSecrets().getSalt());
+    }
+
+    /** The refusal of an action that needs a role; empty if the user has it. */
+    public Optional<KvFailure> lacking(KvRole needed, String what) {
+        if (role.isEmpty() || has(needed)) {
+            return refusal;
+        }
+        String problem =
+                "%s needs the role %s, and %s has %s"
+                        .formatted(what, needed.word(), user, role.get().word());
+        return Optional.of(KvFailure.answer(KvErrorCode.PERMISSION_DENIED, problem, false));
+    }
+}
