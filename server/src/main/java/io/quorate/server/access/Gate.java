@@ -2,12 +2,8 @@ package io.quorate.server.access;
 
 import com.google.protobuf.Message;
 import io.quorate.admin.access.AdminAccess;
-import io.quorate.admin.access.Caller;
 import io.quorate.admin.access.Guard;
-import io.quorate.admin.access.Users;
-import io.quorate.admin.wire.CallFailure;
-import io.quorate.admin.wire.CertificateOwner;
-import io.quorate.admin.wire.Role;
+import io.quorate.admin.access.UserLookup;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
@@ -15,22 +11,23 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.kv.protocol.KvSink;
-import io.quorate.kv.protocol.KvStream;
-import io.quorate.kv.protocol.KvToken;
-import java.net.InetAddress;
+import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.Refusal;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.access.Rights;
+import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.users.Callers;
+import io.quorate.server.users.CurrentUsers;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts the {@link Guard} before every call of every protocol. A node's call must also come from a
- * node of the same history.
+ * Authorizes every call of Quorate's own protocols. A node's call must also come from a node of the
+ * same history.
  */
 public final class Gate {
 
@@ -40,46 +37,48 @@ public final class Gate {
 
     private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
 
+    /**
+     * A node's users, in the forms that a gate needs.
+     *
+     * @param pages finds the users of the HTTP pages
+     */
+    public record UserSources(
+            Callers callers, CurrentUsers current, AccessControl access, UserLookup pages) {}
+
+    private final UserSources users;
     private final Guard guard;
+    private final CallAudit audit;
     private final Predicate<String> isOtherHistory;
 
     /**
-     * Creates a gate.
-     *
-     * @param users the users of the node; absent to let every caller do everything
-     */
-    public Gate(
-            Optional<? extends Supplier<Users>> users,
-            AdminAccess access,
-            Supplier<Instant> clock) {
-        this(users, access, clock, id -> true);
-    }
-
-    /**
-     * Creates the gate of a member.
+     * Creates the gate of a node.
      *
      * @param isOtherHistory whether an ID names another history than this node's
      */
     public Gate(
-            Optional<? extends Supplier<Users>> users,
+            UserSources users,
             AdminAccess access,
-            Supplier<Instant> clock,
+            CallAudit audit,
             Predicate<String> isOtherHistory) {
+        this.users = users;
+        this.audit = audit;
         this.isOtherHistory = isOtherHistory;
-        this.guard = new Guard(users, access, "server.admin = \"local\" in its config", clock);
+        Supplier<UserLookup> lookup = users::pages;
+        this.guard =
+                new Guard(
+                        Optional.of(lookup),
+                        access,
+                        "server.admin = \"local\" in its config",
+                        Instant::now);
     }
 
+    /** The guard of the pages. */
     public Guard guard() {
         return guard;
     }
 
-    /** What the guard needs to know of a caller. */
-    public static Caller caller(KvCaller caller) {
-        return new Caller(
-                caller.address(),
-                caller.certificate()
-                        .map(names -> new CertificateOwner(names.subject(), names.uris())),
-                caller.token().map(KvToken::secret));
+    public AccessControl access() {
+        return users.access();
     }
 
     /**
@@ -88,39 +87,16 @@ public final class Gate {
      * @param service serves the calls of clients
      * @param administration serves the calls of operators; absent if {@code service} answers them
      */
-    public KvAdmission before(KvService service, Optional<KvService> administration) {
-        return (caller, method) -> {
-            KvService target =
-                    KvMethod.administration().contains(method)
-                            ? administration.orElse(service)
-                            : service;
-            Optional<KvFailure> refusal = refusal(caller, method);
-            if (refusal.isPresent()) {
-                return new Refused(refusal.get());
-            }
-            return guard.hasUsers() && method.isStream() ? new Guarded(caller, target) : target;
-        };
-    }
-
-    /** The reason for refusing a call; empty if it is allowed. */
-    private Optional<KvFailure> refusal(KvCaller caller, KvMethod<?, ?> method) {
-        Optional<KvFailure> refusal = refusal(caller, method.needs(), method.name());
-        if (refusal.isEmpty() && caller.history().filter(isOtherHistory).isPresent()) {
-            refusal =
-                    Optional.of(
-                            KvFailure.answer(KvErrorCode.PERMISSION_DENIED, OTHER_HISTORY, false));
-        }
-        if (refusal.isEmpty() && KvMethod.administration().contains(method)) {
-            refusal = guard.closedTo(caller(caller)).map(Gate::answer);
-        }
-        refusal.ifPresent(
-                failure ->
-                        LOG.warn(
-                                "refuses {} from {}: {}",
-                                method,
-                                caller.address().map(InetAddress::getHostAddress).orElse("?"),
-                                failure.getMessage()));
-        return refusal;
+    public KvAdmission before(
+            String protocol, KvService service, Optional<KvService> administration) {
+        return (caller, method) ->
+                new GuardedCalls(
+                        this,
+                        protocol,
+                        caller,
+                        KvMethod.administration().contains(method)
+                                ? administration.orElse(service)
+                                : service);
     }
 
     /**
@@ -129,58 +105,86 @@ public final class Gate {
      * @param what the name of the action
      */
     public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
-        return guard.hasUsers()
-                ? guard.refusal(caller(caller), Role.valueOf(needed.name()), what).map(Gate::answer)
-                : Optional.empty();
+        return identify(caller).lacking(needed, what);
     }
 
-    private static KvFailure answer(CallFailure refusal) {
-        return KvFailure.answer(refusal.detail());
+    Rights identify(KvCaller caller) {
+        return users.callers().identify(caller);
     }
 
-    /** Refuses every call. */
-    private record Refused(KvFailure refusal) implements KvService {
-
-        @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
-            return CompletableFuture.failedStage(refusal);
-        }
-
-        @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
-            sink.fail(refusal);
-            return KvStream.NOTHING;
-        }
+    CurrentUsers current() {
+        return users.current();
     }
 
-    /**
-     * Checks the caller again before each reply of a stream, since a stream may outlive the rights
-     * of its caller.
-     */
-    private final class Guarded implements KvService {
-        private final KvCaller caller;
-        private final KvService target;
+    CallAudit audit() {
+        return audit;
+    }
 
-        Guarded(KvCaller caller, KvService target) {
-            this.caller = caller;
-            this.target = target;
+    /** The reason for refusing a call, which it also records; empty if the call is allowed. */
+    Optional<KvFailure> refusal(
+            String protocol,
+            KvCaller caller,
+            Rights rights,
+            KvMethod<?, ?> method,
+            Message request) {
+        Optional<Denial> denial = byRights(rights, method, request);
+        if (denial.isEmpty() && caller.history().filter(isOtherHistory).isPresent()) {
+            denial = Optional.of(new Denial(denied(OTHER_HISTORY), Refusal.Reason.LOGIN, ""));
         }
+        if (denial.isEmpty() && KvMethod.administration().contains(method)) {
+            denial =
+                    guard.closedTo(Callers.of(caller))
+                            .map(closed -> KvFailure.answer(closed.detail()))
+                            .map(failure -> new Denial(failure, Refusal.Reason.COMMAND, ""));
+        }
+        denial.ifPresent(why -> record(Requester.of(caller, rights, protocol), method, why));
+        return denial.map(Denial::failure);
+    }
 
-        @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
-            return target.call(method, request);
-        }
+    private record Denial(KvFailure failure, Refusal.Reason reason, String object) {}
 
-        @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
-            GuardedSink<A> guarded = new GuardedSink<>(sink, () -> refusal(caller, method));
-            KvStream stream = target.open(method, request, guarded);
-            guarded.follow(stream);
-            return stream;
+    private Optional<Denial> byRights(Rights rights, KvMethod<?, ?> method, Message request) {
+        if (method == KvMethod.LOGIN
+                || (isAboutStatus(method, request) && !users.callers().hasFile())) {
+            return Optional.empty();
         }
+        if (rights.has(method.needs())) {
+            return DataRules.closedProgram(rights, request).map(lack -> denial(rights, lack));
+        }
+        boolean isAboutData = method.needs() == KvRole.READ || method.needs() == KvRole.WRITE;
+        if (isAboutData && rights.isStored()) {
+            return DataRules.closedProgram(rights, request)
+                    .or(() -> new DataRules(rights).check(request))
+                    .map(lack -> denial(rights, lack));
+        }
+        Refusal.Reason reason = rights.isKnown() ? Refusal.Reason.COMMAND : Refusal.Reason.LOGIN;
+        return rights.lacking(method.needs(), method.name())
+                .map(failure -> new Denial(failure, reason, ""));
+    }
+
+    /** See {@link Callers#forStatus}. */
+    static boolean isAboutStatus(KvMethod<?, ?> method, Message request) {
+        return method.needs() == KvRole.MONITOR
+                || (request instanceof WriteRequest write && write.hasDryRun());
+    }
+
+    private static Denial denial(Rights rights, DataRules.Lack lack) {
+        return new Denial(
+                denied("user " + rights.user() + " may not " + lack.what()),
+                lack.reason(),
+                lack.what());
+    }
+
+    private static KvFailure denied(String why) {
+        return KvFailure.answer(KvErrorCode.PERMISSION_DENIED, why, false);
+    }
+
+    private void record(Requester who, KvMethod<?, ?> method, Denial denial) {
+        LOG.warn(
+                "refuses {} from {}: {}",
+                method,
+                who.address().isEmpty() ? "?" : who.address(),
+                denial.failure().getMessage());
+        audit.log().refuse(who, denial.reason(), method.name(), denial.object());
     }
 }

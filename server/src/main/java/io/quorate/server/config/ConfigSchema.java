@@ -64,6 +64,8 @@ final class ConfigSchema {
     static final String LOG_LEVEL = "log.level";
     static final String LOG_FORMAT = "log.format";
     static final String LOG_LINES = "log.lines_max";
+    static final String AUDIT_FILE = "log.audit_file";
+    static final String AUDIT_BYTES = "log.audit_bytes_max";
 
     /** The value of {@link #ROUTING} that makes followers forward calls to the leader. */
     static final String FORWARD = "forward";
@@ -302,7 +304,7 @@ final class ConfigSchema {
                         USERS,
                         "",
                         "The file with the users and their roles; it may change while the node"
-                                + " runs. If empty, every caller is admitted."),
+                                + " runs. If empty, every caller is admitted, unless the stored users require a login."),
                 Setting.path(
                         NODE_TOKEN_FILE,
                         "",
@@ -337,7 +339,17 @@ final class ConfigSchema {
                         0,
                         1_000_000,
                         "The most lines of one kind in 10 s, except at level debug;"
-                                + " the rest are dropped and counted. 0 for no limit."));
+                                + " the rest are dropped and counted. 0 for no limit."),
+                Setting.path(
+                        AUDIT_FILE,
+                        "",
+                        "The audit log; {node} stands for the node's number. If empty, it is audit.jsonl in the node's folder."),
+                Setting.size(
+                        AUDIT_BYTES,
+                        64 << 20,
+                        64 << 10,
+                        1L << 40,
+                        "The size at which the audit log is renamed to NAME.1, which replaces the one before."));
     }
 
     private void addMemberSettings() {

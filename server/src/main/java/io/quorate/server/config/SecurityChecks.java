@@ -88,11 +88,7 @@ final class SecurityChecks {
 
     private void checkUsers(boolean standalone, boolean insecure) {
         if (!isGiven(ConfigSchema.USERS)) {
-            if (isGiven(ConfigSchema.NODE_TOKEN_FILE)) {
-                mistake.accept(
-                        ConfigSchema.NODE_TOKEN_FILE,
-                        "has no effect without " + ConfigSchema.USERS);
-            }
+
             return;
         }
         boolean isKnown = isGiven(ConfigSchema.NODE_TOKEN_FILE) || isGiven(ConfigSchema.TLS_TRUST);

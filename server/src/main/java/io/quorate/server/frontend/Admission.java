@@ -21,6 +21,7 @@ import java.util.function.BooleanSupplier;
  * @param forwards whether this node forwards the calls of clients, instead of redirecting them
  */
 record Admission(
+        String protocol,
         Gate gate,
         CallPaths.CallPath path,
         Optional<KvService> administration,
@@ -44,7 +45,7 @@ record Admission(
                     KvMethod<Q, A> write, Q request) {
                 KvService service =
                         request instanceof WriteRequest given && given.hasDryRun()
-                                ? gate.before(path.dryRuns(), administration)
+                                ? gate.before(protocol, path.dryRuns(), administration)
                                         .servedTo(caller, method)
                                 : counted(caller, method, hasGivenUp);
                 return service.call(write, request);
@@ -65,6 +66,6 @@ record Admission(
                 forwards && !caller.forwarded()
                         ? path.forwardingFor().apply(caller, hasGivenUp)
                         : path.local();
-        return gate.before(service, administration).servedTo(caller, method);
+        return gate.before(protocol, service, administration).servedTo(caller, method);
     }
 }

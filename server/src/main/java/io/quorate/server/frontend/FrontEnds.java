@@ -135,7 +135,8 @@ public final class FrontEnds implements NodeService {
                         config,
                         group,
                         new LongAdder());
-        KvAdmission admission = new Admission(gate, path, admin, config.forwards(), node.calls());
+        KvAdmission admission =
+                new Admission(protocol, gate, path, admin, config.forwards(), node.calls());
         KvFrontEnd frontEnd =
                 KvFrontEndProvider.all()
                         .named(protocol)

@@ -15,6 +15,7 @@ import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
+import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.access.Gate;
@@ -38,7 +39,12 @@ record ServedNode(
         NodeConfig config,
         KvGroup group,
         LongAdder calls)
-        implements KvNode {
+        implements KvNode, AccessControl.Source {
+
+    @Override
+    public AccessControl accessControl() {
+        return gate.access();
+    }
 
     @Override
     public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {

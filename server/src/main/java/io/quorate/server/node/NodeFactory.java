@@ -3,6 +3,7 @@ package io.quorate.server.node;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.ReadMode;
 import io.quorate.api.Settings;
 import io.quorate.api.Transport;
 import io.quorate.kv.protocol.ClientBudget;
@@ -12,12 +13,14 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
+import io.quorate.server.access.CallAudit;
 import io.quorate.server.access.Gate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.history.FoundingFiles;
+import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Standalone;
 import io.quorate.server.peer.NoTransport;
@@ -26,8 +29,9 @@ import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.thread.DaemonThreads;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
+import io.quorate.server.users.NodeAccess;
+import io.quorate.server.users.StoredUsers;
 import jakarta.inject.Singleton;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -81,11 +85,19 @@ final class NodeFactory {
     }
 
     @Singleton
-    Gate gate(NodeConfig config, NodeCredentials credentials, Optional<HistoryGate> history) {
+    Gate gate(
+            NodeConfig config,
+            NodeAccess access,
+            StoredUsers stored,
+            ReplicatedDatabase database,
+            Optional<HistoryGate> history) {
         return new Gate(
-                credentials.users(),
+                new Gate.UserSources(access.callers(), stored, access, access.forPages()),
                 config.admin(),
-                Instant::now,
+                new CallAudit(
+                        access.audit(),
+                        (query, version) ->
+                                database.snapshotRange(query, version, ReadMode.LINEARIZABLE)),
                 id -> history.map(own -> own.isOther(id)).orElse(true));
     }
 

@@ -29,6 +29,7 @@ final class NodeRoleCheck {
                         own.token(),
                         false);
         return gate.refusal(asCaller, KvRole.NODE, "calling other nodes")
+                .filter(why -> config.clients().users().isPresent())
                 .map(
                         why ->
                                 "is not known as a node to "

@@ -30,7 +30,7 @@ final class ServerPages {
         this.config = config;
         this.metrics = metrics;
         this.pages = new Pages(view, gate.guard());
-        pages.add("/metrics", Role.READ, request -> metrics());
+        pages.add("/metrics", Role.MONITOR, request -> metrics());
         pages.add("/config", Role.ADMIN, request -> config());
         pages.addChangeable("/log-level", this::logLevel);
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +67,7 @@ public final class PeerDirectory {
     private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
     private final List<BiConsumer<NodeId, Long>> clockListeners = new CopyOnWriteArrayList<>();
 
+    private final AtomicLong usersRevision = new AtomicLong();
     private volatile Runnable onNewConnection = () -> {};
 
     public PeerDirectory(NodeId self, Features own, Transport transport, Scheduler scheduler) {
@@ -159,6 +161,11 @@ public final class PeerDirectory {
     /** The memory that a peer has for one call of a program, by its last report; else no limit. */
     public int callBytesMax(NodeId peer) {
         return callBytes.getOrDefault(peer, Integer.MAX_VALUE);
+    }
+
+    /** The highest revision of the stored users that a peer has reported. */
+    public long usersRevision() {
+        return usersRevision.get();
     }
 
     /** Whether at least one peer is connected. */
@@ -276,6 +283,7 @@ public final class PeerDirectory {
                     peer,
                     Math.max(info.getCarriedBytesMax(), TransportLimits.DEFAULT.payloadBytesMax()));
         }
+        usersRevision.accumulateAndGet(info.getUsersRevision(), Math::max);
         if (info.getCallBytesMax() > 0) {
             callBytes.put(peer, info.getCallBytesMax());
         }

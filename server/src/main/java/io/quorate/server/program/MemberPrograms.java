@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 public final class MemberPrograms {
     /** The jars whose programs come with a release, and cannot be added to an older one. */
     private static final Pattern RELEASED_JAR =
-            Pattern.compile("kv-(resp|etcd|storage-api)-\\d.*\\.jar");
+            Pattern.compile("(server|kv-(resp|etcd|storage-api))-\\d.*\\.jar");
 
     private final PeerDirectory peers;
     private final Programs own;

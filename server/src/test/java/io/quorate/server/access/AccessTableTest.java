@@ -22,6 +22,8 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
+import io.quorate.server.users.Callers;
+import io.quorate.server.users.UserIndex;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -60,10 +62,10 @@ class AccessTableTest {
                     Map.entry("RangeStream", KvRole.READ),
                     Map.entry("ListColumnFamilies", KvRole.READ),
                     Map.entry("Watch", KvRole.READ),
-                    Map.entry("Status", KvRole.READ),
-                    Map.entry("Statistics", KvRole.READ),
-                    Map.entry("ClusterHealth", KvRole.READ),
-                    Map.entry("Ping", KvRole.READ),
+                    Map.entry("Status", KvRole.MONITOR),
+                    Map.entry("Statistics", KvRole.MONITOR),
+                    Map.entry("ClusterHealth", KvRole.MONITOR),
+                    Map.entry("Ping", KvRole.MONITOR),
                     Map.entry("SetFault", KvRole.ADMIN),
                     Map.entry("Digests", KvRole.NODE),
                     Map.entry("State", KvRole.NODE),
@@ -73,7 +75,10 @@ class AccessTableTest {
                     Map.entry("ChangeEngine", KvRole.ADMIN),
                     Map.entry("TakeSnapshot", KvRole.ADMIN),
                     Map.entry("Backup", KvRole.ADMIN),
-                    Map.entry("Found", KvRole.ADMIN));
+                    Map.entry("Found", KvRole.ADMIN),
+                    Map.entry("GetUsers", KvRole.ADMIN),
+                    Map.entry("SetUsers", KvRole.ADMIN),
+                    Map.entry("Login", KvRole.MONITOR));
 
     /** Answers every call, and counts them. */
     private static final class Everything implements KvService {
@@ -158,7 +163,11 @@ class AccessTableTest {
 
     private KvFrontEnd serve(String protocol, Optional<KvTls> tls) {
         Users known = UsersText.read(users.toString());
-        Gate gate = new Gate(Optional.of(() -> known), AdminAccess.LOCAL, Instant::now);
+        Gate gate =
+                Gates.of(
+                        new Callers(Optional.of(() -> known), () -> UserIndex.EMPTY, Instant::now),
+                        AdminAccess.LOCAL,
+                        service.asked::incrementAndGet);
         return KvProtocol.all()
                 .named(protocol)
                 .serve(
@@ -167,7 +176,7 @@ class AccessTableTest {
                                 tls,
                                 ClientCertificates.OPTIONAL,
                                 1 << 20,
-                                gate.before(service, Optional.of(service)),
+                                gate.before(protocol, service, Optional.of(service)),
                                 true));
     }
 
@@ -246,11 +255,8 @@ class AccessTableTest {
                             KvSecurity.NONE.showing(KvToken.of("admin")),
                             KvSecurity.NONE.showing(expired));
             for (KvSecurity nobody : nobodies) {
-                assertThat(outcomes(protocol, frontEnd, nobody).values())
-                        .hasSize(methods(protocol).size())
-                        .containsOnly("UNAUTHENTICATED");
+                mayOnlyLogIn(protocol, frontEnd, nobody);
             }
-            assertThat(service.asked.get()).as("calls that came through").isZero();
         }
     }
 
@@ -267,18 +273,24 @@ class AccessTableTest {
                         .as(role.word())
                         .isEqualTo(expected(protocol, role));
             }
-            service.asked.set(0);
             KvSecurity plain = KvSecurity.NONE.over(KvTls.trusting(directory.resolve("ca.crt")));
-            assertThat(outcomes(protocol, frontEnd, plain).values())
-                    .containsOnly("UNAUTHENTICATED");
-            assertThat(outcomes(protocol, frontEnd, KvSecurity.NONE.over(own)).values())
-                    .containsOnly("UNAUTHENTICATED");
-            assertThat(service.asked.get()).as("calls that came through").isZero();
+            mayOnlyLogIn(protocol, frontEnd, plain);
+            mayOnlyLogIn(protocol, frontEnd, KvSecurity.NONE.over(own));
             KvToken writer = tokens.get(KvRole.WRITE);
             assertThat(writer).isNotNull();
             assertThat(outcomes(protocol, frontEnd, plain.showing(writer)))
                     .isEqualTo(expected(protocol, KvRole.WRITE));
         }
+    }
+
+    private void mayOnlyLogIn(String protocol, KvFrontEnd frontEnd, KvSecurity nobody)
+            throws Exception {
+        service.asked.set(0);
+        Map<String, String> outcomes = outcomes(protocol, frontEnd, nobody);
+        assertThat(outcomes).hasSize(methods(protocol).size());
+        boolean loggedIn = outcomes.remove("Login", DONE);
+        assertThat(outcomes.values()).containsOnly("UNAUTHENTICATED");
+        assertThat(service.asked.get()).as("calls that came through").isEqualTo(loggedIn ? 1 : 0);
     }
 
     private KvTls issue(CertificateAuthority authority, String name, String uri) {

@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -92,8 +91,8 @@ class GateTest {
     private final Behind behind = new Behind();
 
     private KvService served(AdminAccess access, Optional<InetAddress> address) {
-        return new Gate(Optional.<Supplier<Users>>empty(), access, () -> NOW)
-                .before(behind, Optional.of(behind))
+        return Gates.of(Optional.empty(), access, () -> NOW)
+                .before("grpc", behind, Optional.of(behind))
                 .servedTo(
                         new KvCaller(address, Optional.empty(), Optional.empty(), false),
                         KvMethod.MEMBERS);
@@ -101,6 +100,11 @@ class GateTest {
 
     private KvService served(AdminAccess access, String address) throws UnknownHostException {
         return served(access, Optional.of(InetAddress.getByName(address)));
+    }
+
+    private static void admitted(KvService service) {
+        assertThat(service.call(KvMethod.MEMBERS, MembersRequest.getDefaultInstance()))
+                .isCompletedWithValue(KvMethod.MEMBERS.reply());
     }
 
     private static void refused(KvService service, String code, String because) {
@@ -116,7 +120,7 @@ class GateTest {
     @Test
     void onlyThisMachineIsLocal() throws UnknownHostException {
         for (String local : new String[] {"127.0.0.1", "127.3.2.1", "::1", "::ffff:127.0.0.1"}) {
-            assertThat(served(AdminAccess.LOCAL, local)).as(local).isSameAs(behind);
+            admitted(served(AdminAccess.LOCAL, local));
         }
         for (String remote : new String[] {"10.0.0.1", "0.0.0.0", "fe80::1"}) {
             refused(served(AdminAccess.LOCAL, remote), "ADMIN_CLOSED", "own machine alone");
@@ -130,7 +134,7 @@ class GateTest {
                 served(AdminAccess.CLOSED, "127.0.0.1"),
                 "ADMIN_CLOSED",
                 "server.admin = \"local\"");
-        assertThat(served(AdminAccess.OPEN, "10.0.0.1")).isSameAs(behind);
+        admitted(served(AdminAccess.OPEN, "10.0.0.1"));
     }
 
     @Test
@@ -143,10 +147,10 @@ class GateTest {
                                 + "\n"
                                 + UsersText.line(writer.secret(), Role.WRITE, Optional.empty()));
         for (AdminAccess access : AdminAccess.values()) {
-            Gate gate = new Gate(Optional.of(() -> users), access, () -> NOW);
+            Gate gate = Gates.of(Optional.of(() -> users), access, () -> NOW);
             KvService remote = served(gate, "10.0.0.1", admin);
             if (access == AdminAccess.OPEN) {
-                assertThat(remote).isSameAs(behind);
+                admitted(remote);
             } else {
                 refused(remote, "ADMIN_CLOSED", "administration is");
             }
@@ -155,7 +159,7 @@ class GateTest {
     }
 
     private KvService served(Gate gate, String address, KvToken token) throws UnknownHostException {
-        return gate.before(behind, Optional.of(behind))
+        return gate.before("grpc", behind, Optional.of(behind))
                 .servedTo(
                         new KvCaller(
                                 Optional.of(InetAddress.getByName(address)),
@@ -173,7 +177,7 @@ class GateTest {
                     UsersText.line(token.secret(), Role.READ, Optional.of(NOW.plusSeconds(9))))
         };
         Instant[] now = {NOW};
-        Gate gate = new Gate(Optional.of(() -> users[0]), AdminAccess.CLOSED, () -> now[0]);
+        Gate gate = Gates.of(Optional.of(() -> users[0]), AdminAccess.CLOSED, () -> now[0]);
         KvCaller caller =
                 new KvCaller(Optional.empty(), Optional.empty(), Optional.of(token), false);
 
@@ -197,7 +201,7 @@ class GateTest {
 
     private Notes watch(Gate gate, KvCaller caller) {
         Notes notes = new Notes();
-        gate.before(behind, Optional.empty())
+        gate.before("grpc", behind, Optional.empty())
                 .servedTo(caller, KvMethod.WATCH)
                 .open(KvMethod.WATCH, WatchRequest.getDefaultInstance(), notes);
         return notes;

@@ -1,0 +1,182 @@
+package io.quorate.server.users;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.quorate.admin.v1.Secrets;
+import io.quorate.admin.v1.StoredUser;
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.access.Passwords;
+import io.quorate.server.thread.Scheduler;
+import java.net.InetAddress;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks passwords, and slows guessing. Only the scheduler's thread uses this state.
+ *
+ * <p>The logins of one user from one address form a queue, which pauses after each wrong password.
+ * A password that was right before needs no second hash, but waits in that queue too: else its
+ * quick answer would give it away among many guesses.
+ */
+final class Logins {
+
+    static final long FIRST_PAUSE_MILLIS = 100;
+    static final long PAUSE_MILLIS_MAX = 5_000;
+    static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int QUEUES_MAX = 10_000;
+    private static final int WAITING_MAX = 10_000;
+    private static final int KNOWN_MAX = 10_000;
+
+    /** One IPv6 host commonly has all addresses that share this many bytes. */
+    private static final int IPV6_NETWORK_BYTES = 8;
+
+    /** Unknown users are checked against these, so that they take as long as known ones. */
+    private static final Secrets NOBODY = Passwords.newSecrets();
+
+    /** The slow hash, as {@link Passwords#loginToken}. It may complete on any thread. */
+    interface Hash {
+        CompletionStage<KvToken> of(Secrets secrets, Bytes sha256, BooleanSupplier isTooLate);
+    }
+
+    /** All unknown users share the name "". */
+    private record Source(Bytes address, String user) {}
+
+    private record Attempt(
+            String user, Bytes sha256, long startNanos, CompletableFuture<KvToken> result) {}
+
+    private static final class LoginQueue {
+        final Queue<Attempt> waiting = new ArrayDeque<>();
+        boolean isBusy;
+        long pauseMillis;
+    }
+
+    private final Supplier<UserIndex> users;
+    private final Scheduler scheduler;
+    private final Hash hash;
+    private final Map<Source, LoginQueue> queues = new LinkedHashMap<>();
+    private final Cache<Bytes, KvToken> known =
+            CacheBuilder.newBuilder().maximumSize(KNOWN_MAX).build();
+
+    Logins(Supplier<UserIndex> users, Scheduler scheduler, Hash hash) {
+        this.users = users;
+        this.scheduler = scheduler;
+        this.hash = hash;
+    }
+
+    /** Returns the login token for a password. Any thread may call it. */
+    CompletableFuture<KvToken> check(Optional<InetAddress> from, String user, Bytes password) {
+        Attempt attempt =
+                new Attempt(
+                        user,
+                        Passwords.sha256(password),
+                        scheduler.nanoTime(),
+                        new CompletableFuture<>());
+        scheduler.after(0, () -> enqueue(network(from), attempt));
+        return attempt.result();
+    }
+
+    private static Bytes network(Optional<InetAddress> from) {
+        Bytes address = from.map(ip -> Bytes.wrap(ip.getAddress())).orElse(Bytes.EMPTY);
+        return address.slice(0, Math.min(address.size(), IPV6_NETWORK_BYTES));
+    }
+
+    private void enqueue(Bytes address, Attempt attempt) {
+        boolean exists = users.get().user(attempt.user()).isPresent();
+        Source source = new Source(address, exists ? attempt.user() : "");
+        if (queues.size() >= QUEUES_MAX && !queues.containsKey(source)) {
+            queues.values().removeIf(queue -> !queue.isBusy);
+        }
+        LoginQueue queue = queues.computeIfAbsent(source, same -> new LoginQueue());
+        if (queue.waiting.size() >= WAITING_MAX) {
+            attempt.result().completeExceptionally(tooMany());
+            return;
+        }
+        queue.waiting.add(attempt);
+        if (!queue.isBusy) {
+            serve(source, queue);
+        }
+    }
+
+    private void serve(Source source, LoginQueue queue) {
+        queue.isBusy = true;
+        while (!queue.waiting.isEmpty()) {
+            Attempt attempt = queue.waiting.remove();
+            Secrets secrets = secretsOf(attempt.user());
+            KvToken token = known.getIfPresent(fingerprint(secrets, attempt));
+            if (isTooLate(attempt)) {
+                attempt.result().completeExceptionally(tooMany());
+            } else if (token != null && isRight(attempt, token)) {
+                attempt.result().complete(token);
+            } else {
+                hash.of(secrets, attempt.sha256(), () -> isTooLate(attempt))
+                        .whenCompleteAsync(
+                                (derived, failure) -> onHashed(source, queue, attempt, derived),
+                                task -> scheduler.after(0, task));
+                return;
+            }
+        }
+        queue.isBusy = false;
+        if (queue.pauseMillis == 0) {
+            queues.remove(source);
+        }
+    }
+
+    /** The token is null if the attempt was not hashed, which must pause the queue too. */
+    private void onHashed(
+            Source source, LoginQueue queue, Attempt attempt, @Nullable KvToken token) {
+        if (token != null && isRight(attempt, token)) {
+            known.put(fingerprint(secretsOf(attempt.user()), attempt), token);
+            queue.pauseMillis = 0;
+            attempt.result().complete(token);
+            serve(source, queue);
+            return;
+        }
+        queue.pauseMillis =
+                Math.min(PAUSE_MILLIS_MAX, Math.max(FIRST_PAUSE_MILLIS, 2 * queue.pauseMillis));
+        attempt.result()
+                .completeExceptionally(
+                        token == null
+                                ? tooMany()
+                                : refusal(
+                                        "the name or the password is wrong, or the user is disabled"));
+        scheduler.after(queue.pauseMillis, () -> serve(source, queue));
+    }
+
+    private Secrets secretsOf(String user) {
+        return users.get().user(user).map(StoredUser::getSecrets).orElse(NOBODY);
+    }
+
+    private boolean isRight(Attempt attempt, KvToken token) {
+        return secretsOf(attempt.user()).getPasswordsList().contains(Passwords.digest(token));
+    }
+
+    private boolean isTooLate(Attempt attempt) {
+        return scheduler.nanoTime() - attempt.startNanos() > WAIT_NANOS_MAX;
+    }
+
+    private static Bytes fingerprint(Secrets secrets, Attempt attempt) {
+        return Passwords.sha256(
+                Bytes.wrap(secrets.getSalt().toByteArray()).concat(attempt.sha256()));
+    }
+
+    private static KvFailure tooMany() {
+        return refusal("too many logins are waiting or have failed; try again in some seconds");
+    }
+
+    private static KvFailure refusal(String why) {
+        return KvFailure.answer(KvErrorCode.UNAUTHENTICATED, why, false);
+    }
+}

@@ -1,0 +1,132 @@
+package io.quorate.server.users;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.protobuf.ByteString;
+import io.quorate.admin.v1.Grant;
+import io.quorate.admin.v1.Policy;
+import io.quorate.admin.v1.Secrets;
+import io.quorate.admin.v1.StoredUser;
+import io.quorate.admin.v1.UserTable;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.Passwords;
+import io.quorate.kv.protocol.access.Rights;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
+
+/** One revision of the stored users, prepared for lookups. Disabled users are not found. */
+public final class UserIndex {
+
+    public static final UserIndex EMPTY = new UserIndex(UserTable.getDefaultInstance());
+
+    /** Followed by its name, this is the token of a user who logs in with any password. */
+    static final String ANY_PASSWORD = "any-password:";
+
+    private static final int SUBJECTS_MAX = 10_000;
+
+    private record Entry(StoredUser user, Rights rights) {}
+
+    private record Token(Rights rights, long untilMillis) {}
+
+    private final UserTable table;
+    private final Map<String, Entry> byName = new HashMap<>();
+    private final Map<ByteString, Token> byDigest = new HashMap<>();
+    private final Cache<X500Principal, String> commonNames =
+            CacheBuilder.newBuilder().maximumSize(SUBJECTS_MAX).build();
+    private final Optional<Rights> anonymous;
+
+    public UserIndex(UserTable table) {
+        this.table = table;
+        Map<String, List<Grant>> policies = new HashMap<>();
+        for (Policy policy : table.getPoliciesList()) {
+            policies.put(policy.getName(), policy.getGrantsList());
+        }
+        boolean storesDefault = false;
+        for (StoredUser user : table.getUsersList()) {
+            storesDefault |= user.getName().equals(AccessControl.DEFAULT_USER);
+            if (!user.getDisabled()) {
+                add(user, policies);
+            }
+        }
+        Optional<Rights> ofDefault =
+                storesDefault
+                        ? withAnyPassword(AccessControl.DEFAULT_USER)
+                        : Optional.of(Rights.ofRole(AccessControl.DEFAULT_USER, KvRole.ADMIN));
+        this.anonymous = table.getLoginRequired() ? Optional.empty() : ofDefault;
+    }
+
+    private void add(StoredUser user, Map<String, List<Grant>> policies) {
+        Rights rights =
+                Rights.of(
+                        user,
+                        user.getPoliciesList().stream()
+                                .flatMap(name -> policies.getOrDefault(name, List.of()).stream())
+                                .toList());
+        byName.put(user.getName(), new Entry(user, rights));
+        for (ByteString digest : user.getSecrets().getPasswordsList()) {
+            byDigest.put(digest, new Token(rights, 0));
+        }
+        for (Secrets.Token token : user.getSecrets().getTokensList()) {
+            byDigest.put(token.getDigest(), new Token(rights, token.getUntilMillis()));
+        }
+    }
+
+    public UserTable table() {
+        return table;
+    }
+
+    /** The rights of callers without credentials; empty if they are refused. */
+    Optional<Rights> anonymous() {
+        return anonymous;
+    }
+
+    Optional<StoredUser> user(String name) {
+        return Optional.ofNullable(byName.get(name)).map(Entry::user);
+    }
+
+    Optional<Rights> withAnyPassword(String name) {
+        return Optional.ofNullable(byName.get(name))
+                .filter(entry -> entry.user().getAnyPassword())
+                .map(Entry::rights);
+    }
+
+    /** The rights of a token's user, or its refusal if the token has expired. */
+    Optional<Rights> withToken(String text, long nowMillis) {
+        Token token =
+                byDigest.isEmpty() ? null : byDigest.get(Passwords.digest(KvToken.shown(text)));
+        if (token == null) {
+            return Optional.empty();
+        }
+        boolean isValid = token.untilMillis() == 0 || nowMillis < token.untilMillis();
+        return Optional.of(isValid ? token.rights() : Rights.ofUnknown("the token has expired"));
+    }
+
+    Optional<Rights> withCertificate(X500Principal subject) {
+        String name = commonNames.asMap().computeIfAbsent(subject, UserIndex::commonName);
+        return Optional.ofNullable(byName.get(name))
+                .filter(entry -> entry.user().getByCertificate())
+                .map(Entry::rights);
+    }
+
+    /** Empty unless the subject has exactly one. */
+    private static String commonName(X500Principal subject) {
+        try {
+            List<Rdn> names =
+                    new LdapName(subject.getName())
+                            .getRdns().stream()
+                                    .filter(part -> part.getType().equalsIgnoreCase("CN"))
+                                    .toList();
+            return names.size() == 1 && names.get(0).getValue() instanceof String name ? name : "";
+        } catch (InvalidNameException e) {
+            return "";
+        }
+    }
+}
