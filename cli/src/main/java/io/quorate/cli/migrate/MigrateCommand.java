@@ -12,6 +12,7 @@ import io.quorate.cli.command.Uses;
 import io.quorate.cli.command.Warning;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.migration.MigrationException;
@@ -19,9 +20,11 @@ import io.quorate.kv.migration.MigrationProvider;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.MigrationTarget;
+import io.quorate.kv.migration.SourceUsers;
 import io.quorate.kv.migration.UnfinishedCopy;
 import io.quorate.kv.v1.FrontEndStatus;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,8 +110,36 @@ final class MigrateCommand extends BaseCommand {
         if (result.isComplete()) {
             target.end();
         }
-        report(toJson(result.fields()), result.text());
+        Json json = toJson(result.fields());
+        List<String> lines = new ArrayList<>(List.of(result.text()));
+        lines.addAll(copyUsers(target, json));
+        report(json, String.join("\n", lines));
         return result.isComplete() ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    /** Adds its result to {@code json}, and returns it as lines. */
+    private List<String> copyUsers(Target target, Json json) {
+        if (target.users.equals(SourceUsers.NONE)) {
+            return List.of();
+        }
+        UserCopy copy;
+        try (KvAdmin admin = KvAdmin.create(endpoints.config())) {
+            copy = new UserCopy(admin::users, admin::setUsers, target.isOpen());
+            copy.run(target.users);
+        }
+        copy.left().forEach(what -> target.warn("not copied: " + what));
+        json.put("users", copy.users());
+        json.put("policies", copy.policies());
+        json.put("usersLeft", copy.left());
+        List<String> lines = new ArrayList<>();
+        if (!copy.policies().isEmpty()) {
+            lines.add("copied policies: " + String.join(", ", copy.policies()));
+        }
+        if (!copy.users().isEmpty()) {
+            lines.add("copied users: " + String.join(", ", copy.users()));
+            lines.addAll(target.users.advice());
+        }
+        return lines;
     }
 
     private static Json toJson(Map<?, ?> fields) {
@@ -129,6 +160,7 @@ final class MigrateCommand extends BaseCommand {
         private final ProgressLine progress;
         private Optional<Bytes> record = Optional.empty();
         private @Nullable List<FrontEndStatus> frontEnds;
+        private SourceUsers users = SourceUsers.NONE;
 
         Target(KvClient client, ProgressLine progress) {
             this.client = client;
@@ -177,11 +209,20 @@ final class MigrateCommand extends BaseCommand {
                     .findFirst();
         }
 
+        private boolean isOpen() {
+            return frontEnds().stream().anyMatch(FrontEndStatus::getOpen);
+        }
+
+        @Override
+        public void addUsers(SourceUsers users) {
+            this.users = users;
+        }
+
         @Override
         public void onProtectedSource() {
-            if (frontEnds().stream().anyMatch(FrontEndStatus::getOpen)) {
+            if (isOpen()) {
                 warn(
-                        "the source asks for credentials, but the cluster is open to all who can reach it: users are not copied; set server.users, or require client certificates");
+                        "the source asks for credentials, but the cluster is open to all who can reach it: require a login, set server.users, or require client certificates");
             }
         }
 

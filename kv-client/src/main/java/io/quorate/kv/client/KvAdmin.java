@@ -7,12 +7,14 @@ import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
 import io.quorate.admin.v1.FoundReply;
 import io.quorate.admin.v1.FoundRequest;
+import io.quorate.admin.v1.GetUsersRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
 import io.quorate.admin.v1.TakeSnapshotReply;
 import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipReply;
 import io.quorate.admin.v1.TransferLeadershipRequest;
+import io.quorate.admin.v1.UserTable;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
@@ -362,6 +364,22 @@ public final class KvAdmin implements AutoCloseable {
                 ChangeEngineRequest.newBuilder().setEngine(engine).putAllSettings(settings);
         without.forEach(node -> request.addWithout(node.value()));
         return new EngineCalls(calls).change(request);
+    }
+
+    /** The users and policies that the cluster stores. */
+    public UserTable users() {
+        return calls.read(
+                KvMethod.GET_USERS, GetUsersRequest.getDefaultInstance(), calls.deadline());
+    }
+
+    /**
+     * Replaces the stored users and policies, and returns their new revision.
+     *
+     * @throws KvClientException with a {@linkplain KvClientException#isConflict conflict} if they
+     *     have changed since the revision of {@code table}
+     */
+    public long setUsers(UserTable table) {
+        return calls.write(KvMethod.SET_USERS, table, calls.deadline()).getRevision();
     }
 
     /** Makes the node at an endpoint take a snapshot, and returns the snapshot's log position. */

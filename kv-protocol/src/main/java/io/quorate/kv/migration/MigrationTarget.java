@@ -38,6 +38,12 @@ public interface MigrationTarget {
      */
     default void onProtectedSource() {}
 
+    /**
+     * Hands over the source's users, which are stored once the provider has returned a result. The
+     * cluster's own users stay as they are.
+     */
+    default void addUsers(SourceUsers users) {}
+
     /** Shows how many keys are copied. Cheap enough to call for each key. */
     void showProgress(long keys, long total);
 
