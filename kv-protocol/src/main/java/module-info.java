@@ -10,6 +10,7 @@ module io.quorate.kv.protocol {
     exports io.quorate.kv.protocol;
     exports io.quorate.kv.protocol.access;
     exports io.quorate.kv.protocol.batch;
+    exports io.quorate.kv.protocol.meter;
     exports io.quorate.kv.protocol.traffic;
 
     uses io.quorate.kv.migration.MigrationProvider;
