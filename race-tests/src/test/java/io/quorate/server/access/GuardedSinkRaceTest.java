@@ -16,15 +16,18 @@ class GuardedSinkRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = GuardedSink.class,
-                    right = "synchronized (this) { stream = followed; ends = refused; }",
-                    wrong = "ends = isRefused(); synchronized (this) { stream = followed; }"))
+                    in = DeferredStream.class,
+                    right =
+                            "synchronized (this) { opened = stream; missed = wakes; ends = isCancelled; }",
+                    wrong =
+                            "synchronized (this) { ends = isCancelled; } synchronized (this) { opened = stream; missed = wakes; }"))
     void aRefusedStreamIsCancelled() {
         explore(
                 100,
                 () -> {
                     RecordingSink<String> client = new RecordingSink<>();
                     RecordingStream stream = new RecordingStream();
+                    DeferredStream deferred = new DeferredStream();
                     GuardedSink<String> sink =
                             new GuardedSink<>(
                                     client,
@@ -33,11 +36,12 @@ class GuardedSinkRaceTest {
                                                     KvFailure.answer(
                                                             KvErrorCode.PERMISSION_DENIED,
                                                             "",
-                                                            false)));
+                                                            false)),
+                                    deferred);
                     concurrently(
                             () -> {
                                 sink.hasRoom();
-                                sink.follow(stream);
+                                deferred.follow(stream);
                             },
                             () -> {
                                 sink.send("secret");
@@ -47,6 +51,23 @@ class GuardedSinkRaceTest {
                     check(
                             client.hasFailed && client.replies.items().isEmpty(),
                             "only the refusal passes");
+                });
+    }
+
+    @RaceTest(
+            @Planted(
+                    in = DeferredStream.class,
+                    right = "synchronized (this) { opened = stream; missed = wakes;",
+                    wrong =
+                            "synchronized (this) { missed = wakes; } synchronized (this) { opened = stream;"))
+    void streamThatOpensLateGetsEachWake() {
+        explore(
+                100,
+                () -> {
+                    RecordingStream stream = new RecordingStream();
+                    DeferredStream deferred = new DeferredStream();
+                    concurrently(() -> deferred.follow(stream), deferred::wake);
+                    check(stream.wakes.get() == 1, "the stream is woken once");
                 });
     }
 }
