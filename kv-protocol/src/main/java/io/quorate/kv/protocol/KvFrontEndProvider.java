@@ -25,7 +25,8 @@ import java.util.ServiceLoader;
  *   <li><b>TLS.</b> {@link KvTls#serverEngines} creates the engine of each connection, and {@link
  *       KvCaller#ofPeer} identifies the client from its address and its TLS session.
  *   <li><b>Authorization.</b> Get the service for each call from {@link KvAdmission}. A front end
- *       with its own commands checks them with {@link KvNode#refusal}.
+ *       with its own commands checks them with {@link KvNode#refusal}, which knows roles, and
+ *       refuses users who have rights only for some keys.
  *   <li><b>Batching.</b> Handle the requests of one read in an {@link io.quorate.api.Burst}, so
  *       that the node proposes their writes together. Put replies in a {@link ReplyQueue}, so that
  *       they share a flush.

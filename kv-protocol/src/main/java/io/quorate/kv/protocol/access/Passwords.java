@@ -23,8 +23,8 @@ public final class Passwords {
     static final int SALT_BYTES = 16;
     static final int DIGEST_BYTES = 32;
 
-    /** What OWASP recommends for PBKDF2 with HMAC-SHA256. */
-    static final int ITERATIONS = 600_000;
+    /** What OWASP recommends for PBKDF2 with HMAC-SHA512. */
+    static final int ITERATIONS = 210_000;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -60,7 +60,7 @@ public final class Passwords {
                         DIGEST_BYTES * Byte.SIZE);
         try {
             byte[] key =
-                    SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                    SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512")
                             .generateSecret(derivation)
                             .getEncoded();
             return KvToken.of(

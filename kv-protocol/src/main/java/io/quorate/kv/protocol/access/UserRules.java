@@ -22,7 +22,7 @@ public final class UserRules {
     public static final int NAME_BYTES_MAX = 128;
     public static final int GRANTS_MAX = 1_000;
 
-    /** Bounds the time of one login. */
+    /** Bounds the time that one login takes. */
     private static final int ITERATIONS_MAX = 10 * Passwords.ITERATIONS;
 
     private UserRules() {}
