@@ -1,5 +1,6 @@
 package io.quorate.kv.client;
 
+import com.google.protobuf.ByteString;
 import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
 import io.quorate.admin.v1.ChangeEngineRequest;
@@ -8,6 +9,7 @@ import io.quorate.admin.v1.ChangeMembersRequest;
 import io.quorate.admin.v1.FoundReply;
 import io.quorate.admin.v1.FoundRequest;
 import io.quorate.admin.v1.GetUsersRequest;
+import io.quorate.admin.v1.LoginRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
 import io.quorate.admin.v1.TakeSnapshotReply;
@@ -15,6 +17,7 @@ import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipReply;
 import io.quorate.admin.v1.TransferLeadershipRequest;
 import io.quorate.admin.v1.UserTable;
+import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
@@ -23,6 +26,7 @@ import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.protocol.BlockingSink;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvToken;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -400,6 +404,35 @@ public final class KvAdmin implements AutoCloseable {
         FoundRequest request =
                 FoundRequest.newBuilder().setNode(node.map(NodeId::value).orElse(0)).build();
         return calls.callNode(endpoint, KvMethod.FOUND, request);
+    }
+
+    /**
+     * Changes the stored users and policies, and returns them.
+     *
+     * @param change must keep the table's revision; it runs again after a concurrent change
+     */
+    public UserTable changeUsers(UnaryOperator<UserTable> change) {
+        long deadline = calls.deadline();
+        for (int attempt = 1; ; attempt++) {
+            UserTable changed = change.apply(users());
+            try {
+                return changed.toBuilder().setRevision(setUsers(changed)).build();
+            } catch (KvClientException e) {
+                if (!e.isConflict() || !calls.awaitRetry(attempt, deadline)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** The token for a stored user's password. It is valid as long as that password is. */
+    public KvToken logIn(String user, Bytes password) {
+        LoginRequest request =
+                LoginRequest.newBuilder()
+                        .setUser(user)
+                        .setPassword(ByteString.copyFrom(password.asByteBuffer()))
+                        .build();
+        return KvToken.shown(calls.write(KvMethod.LOGIN, request, calls.deadline()).getToken());
     }
 
     /** Receives the parts of a backup, in order. */

@@ -6,6 +6,7 @@ import static io.quorate.races.Schedules.explore;
 
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
+import io.quorate.races.Schedules.Action;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -18,12 +19,12 @@ class SharedAttemptRaceTest {
                             "isFirst = waiting.isEmpty(); } synchronized (this) { waiting.add(own);"))
     void everyCallerGetsAnOutcome() {
         explore(
-                100,
+                1_000,
                 () -> {
                     SharedAttempt attempt =
                             new SharedAttempt(() -> CompletableFuture.completedFuture(true));
                     AtomicInteger ended = new AtomicInteger();
-                    Runnable caller = () -> attempt.join().thenRun(ended::incrementAndGet);
+                    Action caller = () -> attempt.join().thenRun(ended::incrementAndGet);
                     concurrently(caller, caller);
                     check(ended.get() == 2, "both callers get the outcome");
                 });

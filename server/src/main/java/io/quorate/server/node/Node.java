@@ -4,12 +4,14 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.ReservedGroups;
+import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.status.OpenPorts;
+import io.quorate.server.users.NodeAccess;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +28,7 @@ public final class Node implements AutoCloseable {
             Shutdown shutdown,
             OpenPorts ports,
             DivergenceMonitor divergence,
+            NodeAccess access,
             Optional<SwitchableEngine> engine) {}
 
     private final NodeConfig config;
@@ -74,6 +77,10 @@ public final class Node implements AutoCloseable {
     /** The reason why this node serves no clients, if its state differs from that of its peers. */
     public Optional<ConsensusError.Diverged> diverged() {
         return parts.divergence().divergence();
+    }
+
+    AccessControl accessControl() {
+        return parts.access();
     }
 
     public NodeConfig config() {

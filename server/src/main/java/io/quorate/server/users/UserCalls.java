@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 /** The calls of {@link UsersProgram} that a node makes for itself. Thread-safe. */
 final class UserCalls {
 
-    private static final long PEER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long PEER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final QueryRequest QUERY =
             QueryRequest.newBuilder().setProgramCall(UserRecords.READ).build();
 

@@ -8,6 +8,7 @@ import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.Users;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.v1.MembersRequest;
+import io.quorate.admin.v1.UserTable;
 import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
@@ -18,6 +19,9 @@ import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
+import io.quorate.server.users.Callers;
+import io.quorate.server.users.CurrentUsers;
+import io.quorate.server.users.UserIndex;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
@@ -197,6 +201,47 @@ class GateTest {
         behind().send(WatchReply.getDefaultInstance());
         assertThat(removed.received).containsExactly("reply", "UNAUTHENTICATED");
         assertThat(behind.cancelled).containsExactly("Watch", "Watch");
+    }
+
+    @Test
+    void callsWaitUntilTheUsersAreCurrent() {
+        CompletableFuture<Void> confirmed = new CompletableFuture<>();
+        CurrentUsers current =
+                new CurrentUsers() {
+                    @Override
+                    public boolean isCurrent() {
+                        return confirmed.isDone();
+                    }
+
+                    @Override
+                    public CompletionStage<Void> confirmOnce() {
+                        return confirmed;
+                    }
+
+                    @Override
+                    public CompletionStage<Void> tryToConfirm() {
+                        return confirmed;
+                    }
+                };
+        UserIndex[] users = {UserIndex.EMPTY};
+        Gate gate =
+                Gates.of(
+                        new Callers(Optional.empty(), () -> users[0], () -> NOW),
+                        current,
+                        AdminAccess.OPEN,
+                        () -> {});
+        KvCaller nobody = KvCaller.ofPeer(null, null);
+        KvService service =
+                gate.before("grpc", behind, Optional.empty()).servedTo(nobody, KvMethod.WRITE);
+        CompletionStage<?> write = service.call(KvMethod.WRITE, KvMethod.WRITE.request());
+        Notes watch = watch(gate, nobody);
+        assertThat(service.call(KvMethod.STATUS, KvMethod.STATUS.request())).isCompleted();
+        assertThat(write).isNotDone();
+
+        users[0] = new UserIndex(UserTable.newBuilder().setLoginRequired(true).build());
+        confirmed.complete(null);
+        assertThat(write).isCompletedExceptionally();
+        assertThat(watch.received).containsExactly("UNAUTHENTICATED");
     }
 
     private Notes watch(Gate gate, KvCaller caller) {

@@ -45,6 +45,10 @@ final class Gates {
 
     /** Runs {@code onUserCall} for each call about users that gets through. */
     static Gate of(Callers callers, AdminAccess access, Runnable onUserCall) {
+        return of(callers, CURRENT, access, onUserCall);
+    }
+
+    static Gate of(Callers callers, CurrentUsers current, AdminAccess access, Runnable onUserCall) {
         AccessControl users =
                 (AccessControl)
                         Proxy.newProxyInstance(
@@ -60,7 +64,7 @@ final class Gates {
         return new Gate(
                 new Gate.UserSources(
                         callers,
-                        CURRENT,
+                        current,
                         users,
                         (caller, now) -> callers.finding(callers.identify(caller))),
                 access,

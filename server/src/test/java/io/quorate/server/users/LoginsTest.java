@@ -1,0 +1,94 @@
+package io.quorate.server.users;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.admin.v1.Secrets;
+import io.quorate.admin.v1.StoredUser;
+import io.quorate.admin.v1.UserTable;
+import io.quorate.api.Bytes;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.access.Passwords;
+import io.quorate.server.thread.ManualScheduler;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class LoginsTest {
+
+    private final ManualScheduler scheduler = new ManualScheduler(0);
+    private final AtomicInteger hashes = new AtomicInteger();
+    private UserIndex users = withPassword("right");
+    private final Logins logins =
+            new Logins(
+                    () -> users,
+                    scheduler,
+                    (secrets, sha256, isTooLate) -> {
+                        hashes.incrementAndGet();
+                        return CompletableFuture.completedFuture(KvToken.of(sha256.toHex()));
+                    });
+
+    private static UserIndex withPassword(String password) {
+        KvToken token = KvToken.of(Passwords.sha256(Bytes.utf8(password)).toHex());
+        return new UserIndex(
+                UserTable.newBuilder()
+                        .addUsers(
+                                StoredUser.newBuilder()
+                                        .setName("shop")
+                                        .setSecrets(
+                                                Secrets.newBuilder()
+                                                        .addPasswords(Passwords.digest(token))))
+                        .build());
+    }
+
+    private CompletableFuture<KvToken> logIn(String address, String user, String password) {
+        CompletableFuture<KvToken> result =
+                logins.check(
+                        Optional.of(com.google.common.net.InetAddresses.forString(address)),
+                        user,
+                        Bytes.utf8(password));
+        scheduler.advance(0);
+        return result;
+    }
+
+    @Test
+    void rightPasswordIsHashedOnceAndOnlyWhileItIsRight() {
+        for (int i = 0; i < 100; i++) {
+            assertThat(logIn("10.0.0.1", "shop", "right")).isCompleted();
+        }
+        assertThat(hashes).hasValue(1);
+        users = withPassword("new");
+        assertThat(logIn("10.0.0.1", "shop", "right")).isCompletedExceptionally();
+    }
+
+    @Test
+    void guessingSlowsToOneInFiveSeconds() {
+        for (int millis = 0; millis < 100_000; millis += 10) {
+            logIn("10.0.0.1", "shop", "guess" + millis);
+            scheduler.advance(10);
+        }
+        assertThat(hashes.get()).isBetween(20, 26);
+    }
+
+    @Test
+    void knownPasswordIsNotQuickerAmongGuesses() {
+        logIn("10.0.0.2", "shop", "right");
+        for (int i = 0; i < 100; i++) {
+            logIn("10.0.0.1", "shop", "guess" + i);
+        }
+        CompletableFuture<KvToken> lucky = logIn("10.0.0.1", "shop", "right");
+        assertThat(lucky).isNotDone();
+        assertThat(logIn("10.0.0.2", "shop", "right")).as("another address").isCompleted();
+        scheduler.advance(20_000);
+        assertThat(lucky).isCompletedExceptionally();
+        assertThat(logIn("10.0.0.1", "shop", "right")).as("after the guessing").isCompleted();
+    }
+
+    @Test
+    void newNamesAndAddressesOfOneNetworkShareAQueue() {
+        for (int i = 0; i < 100; i++) {
+            logIn("2001:db8::" + i, "user" + i, "guess");
+        }
+        assertThat(hashes).hasValue(1);
+    }
+}
