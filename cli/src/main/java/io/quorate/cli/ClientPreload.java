@@ -11,7 +11,8 @@ import java.util.Set;
  * thread does it at the same time. No command depends on that thread.
  */
 final class ClientPreload {
-    private static final Set<String> CLIENT_COMMANDS = Set.of("kv", "status", "cluster");
+    private static final Set<String> CLIENT_COMMANDS =
+            Set.of("kv", "status", "cluster", "user", "policy");
 
     private ClientPreload() {}
 

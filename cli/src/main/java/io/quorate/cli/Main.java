@@ -13,6 +13,8 @@ import io.quorate.cli.demo.DemoCommand;
 import io.quorate.cli.kv.KvCommandGroup;
 import io.quorate.cli.kv.OptionLikeKeys;
 import io.quorate.cli.migrate.MigrateCommandGroup;
+import io.quorate.cli.user.PolicyCommandGroup;
+import io.quorate.cli.user.UserCommandGroup;
 import io.quorate.server.config.Version;
 import io.quorate.server.log.Logging;
 import java.io.PrintWriter;
@@ -49,6 +51,8 @@ public final class Main extends BaseCommand implements Subcommands.Group {
                 .with("status", StatusCommand.class)
                 .with("kv", KvCommandGroup.class)
                 .with("cluster", ClusterCommandGroup.class)
+                .with("user", UserCommandGroup.class)
+                .with("policy", PolicyCommandGroup.class)
                 .with("migrate", MigrateCommandGroup.class)
                 .with("demo", DemoCommand.class)
                 .with("init", InitCommand.class)

@@ -8,16 +8,13 @@ import io.quorate.api.SavedText;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.tls.SecretFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,8 +29,6 @@ import picocli.CommandLine.Parameters;
             "  quorate token new backup --role admin --days 90 --users users --token-file b.token"
         })
 final class TokenCommand extends BaseCommand {
-
-    private static final int DAYS_MAX = 36_500;
 
     @Override
     public Integer call() {
@@ -79,7 +74,7 @@ final class TokenCommand extends BaseCommand {
             @Option(names = "--json", description = "Prints one JSON object.") boolean json)
             throws IOException {
         String token = UsageException.ifInvalid(() -> TokenText.make(name));
-        String line = UsersText.line(token, role, until(days));
+        String line = UsersText.line(token, role, OptionValues.expiry(days));
         if (users != null) {
             checkPath(users);
         }
@@ -91,17 +86,6 @@ final class TokenCommand extends BaseCommand {
         }
         print(tokenFile == null ? token : null, users == null ? line : null, json);
         return ExitCode.DONE;
-    }
-
-    private static Optional<Instant> until(@Nullable Integer days) {
-        if (days == null) {
-            return Optional.empty();
-        }
-        if (days < 1 || days > DAYS_MAX) {
-            throw new UsageException("--days is not from 1 to " + DAYS_MAX);
-        }
-        return Optional.of(
-                Instant.now().plus(Duration.ofDays(days)).truncatedTo(ChronoUnit.SECONDS));
     }
 
     /**

@@ -2,10 +2,14 @@ package io.quorate.cli.command;
 
 import io.quorate.api.NodeId;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Parses and checks values of options. */
 public final class OptionValues {
@@ -21,6 +25,8 @@ public final class OptionValues {
                     Map.entry("min", 60_000),
                     Map.entry("h", 3_600_000),
                     Map.entry("d", 86_400_000));
+
+    private static final int DAYS_MAX = 36_500;
 
     private OptionValues() {}
 
@@ -63,5 +69,17 @@ public final class OptionValues {
     /** Parses a node ID, and throws a {@link UsageException} if it is invalid. */
     public static NodeId node(String text) {
         return UsageException.ifInvalid(() -> NodeId.parse(text));
+    }
+
+    /** The end of a token that lasts {@code --days}; empty if the option is absent. */
+    public static Optional<Instant> expiry(@Nullable Integer days) {
+        if (days == null) {
+            return Optional.empty();
+        }
+        if (days < 1 || days > DAYS_MAX) {
+            throw new UsageException("--days is not from 1 to " + DAYS_MAX);
+        }
+        return Optional.of(
+                Instant.now().plus(Duration.ofDays(days)).truncatedTo(ChronoUnit.SECONDS));
     }
 }

@@ -1,11 +1,9 @@
 package io.quorate.cli.migrate;
 
-import io.quorate.api.SavedText;
-import io.quorate.cli.command.CommandRunner;
+import io.quorate.cli.command.PasswordFile;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.protocol.KvTls;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -71,20 +69,9 @@ final class SourceOptions {
                 address,
                 tls || trust != null || certificate != null ? Optional.of(files) : Optional.empty(),
                 Optional.ofNullable(user),
-                Optional.ofNullable(passwordFile).map(SourceOptions::readPassword),
+                Optional.ofNullable(passwordFile)
+                        .map(file -> PasswordFile.read("--from-password-file", file)),
                 timeout,
                 flags);
-    }
-
-    private static String readPassword(Path file) {
-        try {
-            return SavedText.read(file)
-                    .lines()
-                    .findFirst()
-                    .filter(line -> !line.isEmpty())
-                    .orElseThrow(() -> new UsageException(file + " holds no password"));
-        } catch (IOException e) {
-            throw new UsageException("--from-password-file: " + CommandRunner.message(e));
-        }
     }
 }

@@ -34,8 +34,13 @@ public final class TokenText {
         return name + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
     }
 
+    /** Whether a token can begin with this name. */
+    public static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
+
     static void requireName(String name) {
-        if (!NAME.matcher(name).matches()) {
+        if (!isName(name)) {
             throw new IllegalArgumentException(
                     "a user's name has 1 to 64 letters, digits, _ and -");
         }
