@@ -301,7 +301,7 @@ final class GrpcConnection implements KvConnection {
 
     /**
      * Skips the channel's own reconnect backoff, which can last minutes. A channel without a
-     * connection also resolves anew, and so reloads the files of TLS, before it connects.
+     * connection also resolves again, and so reloads the files of TLS, before it connects.
      */
     @Override
     public void reconnect() {
