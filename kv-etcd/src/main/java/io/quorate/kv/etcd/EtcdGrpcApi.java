@@ -10,6 +10,7 @@ import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.grpc.GrpcApi;
 import io.quorate.kv.grpc.Http1Service;
 import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,11 +46,20 @@ record EtcdGrpcApi(EtcdServices services, Http1Service gateway) implements GrpcA
 
     @Override
     public StatusRuntimeException refusal(ErrorDetail reason) {
-        EtcdException error =
-                reason.getCode().equals(KvErrorCode.OVERLOADED)
-                        ? EtcdException.tooManyRequests()
-                        : EtcdException.stopped();
-        return GrpcCall.status(error).asRuntimeException();
+        return GrpcCall.status(error(reason)).asRuntimeException();
+    }
+
+    private static EtcdException error(ErrorDetail reason) {
+        return reason.getCode().equals(KvErrorCode.OVERLOADED)
+                ? EtcdException.tooManyRequests()
+                : EtcdException.stopped();
+    }
+
+    @Override
+    public void onRefused(String fullMethodName, KvCaller caller, ErrorDetail reason) {
+        services.methods().stream()
+                .filter(method -> method.grpc().getFullMethodName().equals(fullMethodName))
+                .forEach(method -> method.onRefused(caller, error(reason)));
     }
 
     @Override

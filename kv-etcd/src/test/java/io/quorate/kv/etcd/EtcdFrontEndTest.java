@@ -12,6 +12,7 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.Sender;
 import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.etcd.v3.PutRequest;
 import io.quorate.kv.etcd.v3.PutResponse;
@@ -36,7 +37,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 class EtcdFrontEndTest {
 
-    private volatile BooleanSupplier hasGivenUp = () -> false;
+    private volatile Sender sender = () -> false;
     private final CountDownLatch received = new CountDownLatch(1);
     private final CompletableFuture<PutResponse> reply = new CompletableFuture<>();
 
@@ -108,7 +108,7 @@ class EtcdFrontEndTest {
         try (KvFrontEnd frontEnd = frontEnd(new OpenNode())) {
             try (Socket client = send(frontEnd, "POST /v3/kv/put HTTP/1.1\r\n\r\n")) {
                 received.await();
-                assertThat(hasGivenUp.getAsBoolean()).isFalse();
+                assertThat(sender.hasGivenUp()).isFalse();
             }
             awaitGivingUp(frontEnd);
         }
@@ -130,7 +130,7 @@ class EtcdFrontEndTest {
                                         CallOptions.DEFAULT),
                                 put);
                 received.await();
-                assertThat(hasGivenUp.getAsBoolean()).isFalse();
+                assertThat(sender.hasGivenUp()).isFalse();
 
                 call.cancel(true);
 
@@ -143,7 +143,7 @@ class EtcdFrontEndTest {
 
     private void awaitGivingUp(KvFrontEnd frontEnd) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(50);
-        while (!hasGivenUp.getAsBoolean()) {
+        while (!sender.hasGivenUp()) {
             assertThat(System.nanoTime() - deadline).as("waited in vain").isNegative();
             ask(frontEnd, "GET /livez", "");
         }
@@ -179,7 +179,7 @@ class EtcdFrontEndTest {
                         (store, method, arguments) ->
                                 switch (method.getName()) {
                                     case "put" -> {
-                                        hasGivenUp = (BooleanSupplier) arguments[1];
+                                        sender = (Sender) arguments[1];
                                         received.countDown();
                                         yield reply;
                                     }

@@ -20,6 +20,7 @@ import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.Overload;
+import io.quorate.kv.v1.ErrorDetail;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,22 +61,22 @@ public final class CallContext implements ServerInterceptor {
         if (closing && call.getMethodDescriptor().getType() != MethodType.BIDI_STREAMING) {
             KvFailure stopping =
                     KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node is shutting down", false);
-            return refuse(call, api.refusal(stopping.detail()));
+            return refuse(call, stopping.detail());
         }
         if (CallHeaders.namesGroup(headers)) {
             String problem = "this is a key-value server, which has no groups: leave out --group";
             KvFailure wrong = KvFailure.answer(KvErrorCode.INVALID_OPERATION, problem, false);
-            return refuse(call, api.refusal(wrong.detail()));
+            return refuse(call, wrong.detail());
         }
         ServedConnection connection = call.getAttributes().get(ServedConnection.KEY);
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         boolean privileged = CallHeaders.isForwarded(headers) || GrpcMethods.isPrivileged(method);
         if (connection == null || !(connection.admit(privileged) || isProbe(method))) {
-            return refuse(call, api.refusal(Overload.CONNECTIONS.detail()));
+            return refuse(call, Overload.CONNECTIONS.detail());
         }
         CallMemory memory = CallMemory.current();
         if (!memory.begin(call, connection, api)) {
-            return refuse(call, api.refusal(Overload.MEMORY.detail()));
+            return refuse(call, Overload.MEMORY.detail());
         }
         KvCaller caller =
                 new KvCaller(
@@ -111,6 +112,13 @@ public final class CallContext implements ServerInterceptor {
 
     public static ServedConnection connection() {
         return CONNECTION.get();
+    }
+
+    private <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, ErrorDetail reason) {
+        ServedConnection connection = call.getAttributes().get(ServedConnection.KEY);
+        KvCaller peer = connection == null ? KvCaller.ofPeer(null, null) : connection.peer();
+        api.onRefused(call.getMethodDescriptor().getFullMethodName(), peer, reason);
+        return refuse(call, api.refusal(reason));
     }
 
     /** Closes a call with an error, and returns a listener that ignores its messages. */

@@ -4,6 +4,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.EventLoopGroup;
 import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,9 @@ public interface GrpcApi {
     default StatusRuntimeException refusal(ErrorDetail reason) {
         return GrpcErrors.status(reason);
     }
+
+    /** Told of a call that gets a {@link #refusal} before its method has started. */
+    default void onRefused(String fullMethodName, KvCaller caller, ErrorDetail reason) {}
 
     /** How many calls one connection may have open. Its client queues further ones. */
     default int callsMax(FrontEndLimits limits) {

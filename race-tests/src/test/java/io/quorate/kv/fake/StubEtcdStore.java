@@ -1,6 +1,7 @@
 package io.quorate.kv.fake;
 
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.Sender;
 import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.etcd.store.StoreCounts;
 import io.quorate.kv.etcd.store.StoreHash;
@@ -28,7 +29,6 @@ import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import io.quorate.kv.etcd.v3.TxnResponse;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /** Supports only the methods that a subclass overrides. */
 public class StubEtcdStore implements EtcdStore {
@@ -45,55 +45,54 @@ public class StubEtcdStore implements EtcdStore {
 
     @Override
     public CompletableFuture<PutResponse> put(
-            PutRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
+            PutRequest request, Sender sender, SpooledReply spooled) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
+            DeleteRangeRequest request, Sender sender, SpooledReply spooled) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public CompletableFuture<TxnResponse> txn(
-            TxnRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
+            TxnRequest request, Sender sender, SpooledReply spooled) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public CompletableFuture<CompactionResponse> compact(
-            CompactionRequest request, BooleanSupplier hasGivenUp) {
+    public CompletableFuture<CompactionResponse> compact(CompactionRequest request, Sender sender) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public CompletableFuture<LeaseGrantResponse> leaseGrant(
-            LeaseGrantRequest request, BooleanSupplier hasGivenUp) {
+            LeaseGrantRequest request, Sender sender) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public CompletableFuture<LeaseRevokeResponse> leaseRevoke(
-            LeaseRevokeRequest request, BooleanSupplier hasGivenUp) {
+            LeaseRevokeRequest request, Sender sender) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
-            LeaseKeepAliveRequest request, BooleanSupplier hasGivenUp) {
+            LeaseKeepAliveRequest request, Sender sender) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
-            LeaseTimeToLiveRequest request, SpooledReply spooled) {
+            LeaseTimeToLiveRequest request, Sender sender, SpooledReply spooled) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public CompletableFuture<LeaseLeasesResponse> leaseLeases(
-            LeaseLeasesRequest request, SpooledReply spooled) {
+            LeaseLeasesRequest request, Sender sender, SpooledReply spooled) {
         throw new UnsupportedOperationException();
     }
 

@@ -10,6 +10,7 @@ import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ChargedRun;
 import io.quorate.kv.program.HugeLengths;
+import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.program.LoggedFailures;
 import io.quorate.kv.program.ProgramReplica;
 import io.quorate.kv.program.Repeats;
@@ -119,6 +120,9 @@ class EtcdFuzzTest extends FuzzTarget {
                 new Request.Renew(LEASE),
                 new Request.Inspect(LEASE, Optional.of(KEY)),
                 new Request.ListLeases(0),
+                new Request.Restricted(KEY, KeyRanges.ofPrefix(KEY), put(KEY, LEASE)),
+                new Request.Restricted(
+                        KEY, KeyRanges.ofPrefix(KEYS.key()), new Request.ListLeases(0)),
                 importOf(1));
     }
 

@@ -14,7 +14,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.grpc.ServedConnection;
+import io.quorate.kv.protocol.KvCaller;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -45,6 +47,13 @@ final class Exchange {
 
     HttpRequest request() {
         return request;
+    }
+
+    KvCaller caller() {
+        return Call.withToken(
+                connection.peer(),
+                request.headers().get("grpc-metadata-token"),
+                request.headers().get(HttpHeaderNames.AUTHORIZATION));
     }
 
     ServedConnection connection() {

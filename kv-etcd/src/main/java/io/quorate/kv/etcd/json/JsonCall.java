@@ -2,7 +2,6 @@ package io.quorate.kv.etcd.json;
 
 import com.google.protobuf.Message;
 import io.netty.channel.ChannelFuture;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.kv.etcd.service.Call;
@@ -56,11 +55,7 @@ final class JsonCall implements Call {
         this.method = method;
         this.exchange = exchange;
         this.requests = new ArrayDeque<>(requests);
-        this.caller =
-                Call.withToken(
-                        exchange.connection().peer(),
-                        head.headers().get("grpc-metadata-token"),
-                        head.headers().get(HttpHeaderNames.AUTHORIZATION));
+        this.caller = exchange.caller();
         this.requiresLeader = "true".equals(head.headers().get("grpc-metadata-hasleader"));
         this.unread = exchange.connection().new UnreadBytes();
     }
@@ -74,6 +69,7 @@ final class JsonCall implements Call {
                         EtcdException.Code.INVALID_ARGUMENT, "this method takes one JSON object");
             }
         } catch (EtcdException e) {
+            method.onRefused(exchange.caller(), e);
             exchange.respond(Responses.error(e));
             return;
         }

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Serves the methods of {@link EtcdServices} as JSON, and the pages for health and version. */
+/**
+ * Serves the methods of {@link EtcdServices} as JSON, and the pages for health, version and
+ * metrics.
+ */
 public final class JsonGateway implements Http1Service {
 
     private static final List<String> PREFIXES = List.of("/v3/", "/v3beta/");
@@ -41,7 +44,7 @@ public final class JsonGateway implements Http1Service {
 
     public JsonGateway(
             EtcdServices services, KvNode node, FrontEndLimits limits, StoreSettings settings) {
-        this.pages = new Pages(node, settings.version());
+        this.pages = new Pages(node, services, settings.version());
         this.bodyBytesMax = Math.max(BODY_BYTES_MIN, 2 * settings.requestBytesMax());
         this.valuesMax =
                 BodyCheck.valuesMax(settings.txnOperationsMax(), limits.bufferedBytesMax());

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.ServingState;
@@ -12,10 +13,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The HTTP endpoints that need no authentication: the version and the health checks. */
+/** The HTTP endpoints that are no methods: the version, the health checks and the metrics. */
 final class Pages {
 
     private final KvNode node;
+    private final EtcdServices services;
     private final String version;
 
     /**
@@ -39,7 +41,8 @@ final class Pages {
         }
     }
 
-    Pages(KvNode node, String version) {
+    Pages(KvNode node, EtcdServices services, String version) {
+        this.services = services;
         this.node = node;
         this.version = version;
     }
@@ -55,12 +58,20 @@ final class Pages {
                             Pages::health);
             case "/livez" -> respond(exchange, alive(), Pages::probe);
             case "/readyz" -> respond(exchange, ready(), Pages::probe);
-            case "/metrics" ->
-                    exchange.respond(
-                            notFound(
-                                    "the metrics are at the node's HTTP port, which 'quorate status' shows"));
+            case "/metrics" -> serveMetrics(exchange);
             default -> exchange.respond(notFound("Not Found"));
         }
+    }
+
+    private void serveMetrics(Exchange exchange) {
+        services.metrics(exchange.caller())
+                .whenCompleteAsync(
+                        (page, failure) ->
+                                exchange.respond(
+                                        failure == null
+                                                ? Responses.text(HttpResponseStatus.OK, page)
+                                                : Responses.error(EtcdException.of(failure))),
+                        exchange.eventLoop());
     }
 
     private static void respond(

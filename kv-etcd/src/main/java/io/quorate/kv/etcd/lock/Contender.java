@@ -3,6 +3,7 @@ package io.quorate.kv.etcd.lock;
 import com.google.protobuf.ByteString;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.Sender;
 import io.quorate.kv.etcd.v3.Compare;
 import io.quorate.kv.etcd.v3.KeyValue;
 import io.quorate.kv.etcd.v3.LeaseGrantRequest;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 
 /**
  * Joins a {@link KeyQueue}, and waits until its key is the oldest. It watches only its
@@ -52,22 +52,21 @@ final class Contender<R> {
     }
 
     /** Starts to wait. If the future fails or is cancelled, the contender leaves the queue. */
-    CompletableFuture<R> start(long lease, BooleanSupplier hasGivenUp) {
+    CompletableFuture<R> start(long lease, Sender sender) {
         if (lease == 0) {
             steps.after(
                     store.leaseGrant(
-                            LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build(),
-                            hasGivenUp),
-                    granted -> join(granted.getID(), hasGivenUp));
+                            LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build(), sender),
+                    granted -> join(granted.getID(), sender));
         } else {
-            join(lease, hasGivenUp);
+            join(lease, sender);
         }
         return steps.result();
     }
 
-    private void join(long lease, BooleanSupplier hasGivenUp) {
+    private void join(long lease, Sender sender) {
         ByteString key = queue.keyOf(lease);
-        CompletableFuture<TxnResponse> joined = store.txn(joining(key, lease), hasGivenUp);
+        CompletableFuture<TxnResponse> joined = store.txn(joining(key, lease), sender);
         steps.result()
                 .whenComplete(
                         (won, failure) -> {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdException.Code;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.Sender;
 import io.quorate.kv.etcd.v3.CampaignRequest;
 import io.quorate.kv.etcd.v3.CampaignResponse;
 import io.quorate.kv.etcd.v3.KeyValue;
@@ -19,7 +20,6 @@ import io.quorate.kv.etcd.v3.ResignResponse;
 import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /** etcd's Election service. The leader is the contender with the oldest key. */
 public final class Elections {
@@ -34,15 +34,14 @@ public final class Elections {
      * Completes when the caller has become the leader. Cancelling the future removes the caller
      * from the queue of candidates.
      */
-    public CompletableFuture<CampaignResponse> campaign(
-            CampaignRequest request, BooleanSupplier hasGivenUp) {
+    public CompletableFuture<CampaignResponse> campaign(CampaignRequest request, Sender sender) {
         ByteString name = request.getName();
         return new Contender<>(
                         store,
                         new KeyQueue(name),
                         request.getValue(),
                         (header, own) -> elected(name, header, own))
-                .start(request.getLease(), hasGivenUp);
+                .start(request.getLease(), sender);
     }
 
     private static CampaignResponse elected(ByteString name, ResponseHeader header, KeyValue own) {
@@ -57,8 +56,7 @@ public final class Elections {
                 .build();
     }
 
-    public CompletableFuture<ProclaimResponse> proclaim(
-            ProclaimRequest request, BooleanSupplier hasGivenUp) {
+    public CompletableFuture<ProclaimResponse> proclaim(ProclaimRequest request, Sender sender) {
         if (!request.hasLeader()) {
             return CompletableFuture.failedFuture(leaderMissing());
         }
@@ -81,7 +79,7 @@ public final class Elections {
                         .build();
         return Steps.single(
                 store,
-                store.txn(update, hasGivenUp),
+                store.txn(update, sender),
                 response -> {
                     if (!response.getSucceeded()) {
                         throw notLeader();
@@ -90,8 +88,7 @@ public final class Elections {
                 });
     }
 
-    public CompletableFuture<ResignResponse> resign(
-            ResignRequest request, BooleanSupplier hasGivenUp) {
+    public CompletableFuture<ResignResponse> resign(ResignRequest request, Sender sender) {
         if (!request.hasLeader()) {
             return CompletableFuture.failedFuture(leaderMissing());
         }
@@ -100,7 +97,7 @@ public final class Elections {
                 store.txn(
                         KeyQueue.deletion(
                                 request.getLeader().getKey(), request.getLeader().getRev()),
-                        hasGivenUp),
+                        sender),
                 response -> ResignResponse.newBuilder().setHeader(response.getHeader()).build());
     }
 

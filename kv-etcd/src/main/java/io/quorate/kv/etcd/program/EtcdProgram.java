@@ -89,7 +89,7 @@ public final class EtcdProgram implements BatchProgram {
         }
         boolean writes = arguments.get(0).equals(WRITE);
         Allowance allowance = writes ? Allowance.ofCall(scale) : Allowance.ofQuery(scale);
-        List<Request> requests = Request.decodeAll(arguments.get(1));
+        List<Request> requests = decode(arguments.get(1), context.isQuery());
         if (!writes && !requests.stream().allMatch(Request::isReadOnly)) {
             throw Decoder.malformed();
         }
@@ -97,6 +97,17 @@ public final class EtcdProgram implements BatchProgram {
             context.work().allow(Work.CALL_STEPS_MAX);
         }
         return new Run(context, allowance, version).serve(requests, writes);
+    }
+
+    /** A query stores nothing, so it may be restricted before the first call of version 2. */
+    private List<Request> decode(Bytes encoded, boolean isQuery) {
+        List<Request> requests = Request.decodeAll(encoded);
+        if (!Fix.RESTRICTED_REQUESTS.isIn(version)
+                && !isQuery
+                && requests.stream().anyMatch(request -> request instanceof Request.Restricted)) {
+            throw Decoder.malformed();
+        }
+        return requests;
     }
 
     /**
@@ -109,7 +120,9 @@ public final class EtcdProgram implements BatchProgram {
         List<Request> requests =
                 arguments.isEmpty()
                         ? List.of()
-                        : Request.decodeAll(arguments.get(arguments.size() - 1));
+                        : decode(arguments.get(arguments.size() - 1), false).stream()
+                                .map(Request::unrestricted)
+                                .toList();
         if (requests.stream().anyMatch(EtcdProgram::mayAdd)) {
             return Growth.ADDS;
         }
@@ -142,7 +155,7 @@ public final class EtcdProgram implements BatchProgram {
 
     @Override
     public int count(Bytes requests) {
-        return Request.decodeAll(requests).size();
+        return decode(requests, false).size();
     }
 
     @Override

@@ -20,7 +20,11 @@ enum Fix {
      * A transaction that deletes a key and then keeps its value is refused as malformed, instead of
      * failing with an exception. No front end sends one.
      */
-    DELETED_VALUE_REFUSED(2);
+    DELETED_VALUE_REFUSED(2),
+    /** A {@link Request.Restricted} runs, instead of being refused as malformed. */
+    RESTRICTED_REQUESTS(2),
+    /** A revocation says how many keys it has deleted. */
+    REVOCATIONS_COUNT_KEYS(2);
 
     private final int firstVersion;
 

@@ -84,7 +84,7 @@ final class Imports {
 
     private void addLease(long id, long seconds, long secondsLeft) {
         if (id != 0 && table.find(id).isEmpty()) {
-            leases.grant(id, Math.min(seconds, Leases.SECONDS_MAX), secondsLeft);
+            leases.grant(id, Math.min(seconds, Leases.SECONDS_MAX), secondsLeft, Bytes.EMPTY);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.quorate.kv.etcd.program;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.program.Scan;
+import java.util.Optional;
 
 /**
  * A single key or a range of keys, as in etcd's requests.
@@ -51,6 +53,15 @@ public record KeySpan(Bytes key, Bytes rangeEnd) implements Comparable<KeySpan> 
         return isSingle()
                 ? key.equals(other)
                 : key.compareTo(other) <= 0 && isBefore(other, rangeEnd);
+    }
+
+    public boolean isWithin(KeyRanges keys) {
+        return isSingle() ? keys.contains(key) : keys.covers(key, bound());
+    }
+
+    /** The first key after the span, if there is one. */
+    public Optional<Bytes> bound() {
+        return rangeEnd.equals(NO_END) ? Optional.empty() : Optional.of(end());
     }
 
     /** The rest of the span, starting at the given key. */

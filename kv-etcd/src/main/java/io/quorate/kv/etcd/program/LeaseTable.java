@@ -4,6 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.PlainTable;
 import io.quorate.kv.program.Scan;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -24,8 +26,9 @@ final class LeaseTable {
      *
      * @param indexedMillis the deadline of its index entry, which is never later than {@code
      *     deadlineMillis}
+     * @param owner the restricted user who has granted it; otherwise empty
      */
-    record Lease(long id, long seconds, long deadlineMillis, long indexedMillis) {}
+    record Lease(long id, long seconds, long deadlineMillis, long indexedMillis, Bytes owner) {}
 
     /** An entry of the deadline index. */
     record Deadline(long millis, long lease) {}
@@ -51,22 +54,41 @@ final class LeaseTable {
     Optional<Lease> find(long id) {
         return meta.get(prefix(LEASES, id).finish())
                 .map(Decoder::new)
-                .map(in -> new Lease(id, in.number(), in.number(), in.number()));
+                .map(
+                        in ->
+                                new Lease(
+                                        id,
+                                        in.number(),
+                                        in.number(),
+                                        in.number(),
+                                        in.hasMore() ? in.bytes() : Bytes.EMPTY));
     }
 
-    void add(long id, long seconds, long deadlineMillis) {
-        index(new Lease(id, seconds, deadlineMillis, deadlineMillis));
+    void add(long id, long seconds, long deadlineMillis, Bytes owner) {
+        index(new Lease(id, seconds, deadlineMillis, deadlineMillis, owner));
         head.leases++;
     }
 
     void extend(Lease lease, long deadlineMillis) {
-        store(new Lease(lease.id(), lease.seconds(), deadlineMillis, lease.indexedMillis()));
+        store(
+                new Lease(
+                        lease.id(),
+                        lease.seconds(),
+                        deadlineMillis,
+                        lease.indexedMillis(),
+                        lease.owner()));
     }
 
     /** Sets a deadline, and moves the lease's entry in the index to it. */
     void reindex(Lease lease, long deadlineMillis) {
         delete(indexKey(lease.indexedMillis(), lease.id()));
-        index(new Lease(lease.id(), lease.seconds(), deadlineMillis, deadlineMillis));
+        index(
+                new Lease(
+                        lease.id(),
+                        lease.seconds(),
+                        deadlineMillis,
+                        deadlineMillis,
+                        lease.owner()));
     }
 
     private void index(Lease lease) {
@@ -85,6 +107,9 @@ final class LeaseTable {
                         .number(lease.seconds())
                         .number(lease.deadlineMillis())
                         .number(lease.indexedMillis());
+        if (!lease.owner().isEmpty()) {
+            row.bytes(lease.owner());
+        }
         put(prefix(LEASES, lease.id()).finish(), row.finish());
     }
 
@@ -112,6 +137,13 @@ final class LeaseTable {
         meta.scan(
                 new Scan(all.first().concat(first), all.end(), false),
                 (key, empty) -> visitor.test(key.slice(PREFIX_BYTES, key.size())));
+    }
+
+    /** The first key of a lease that is not before {@code first}. */
+    Optional<Bytes> firstKey(long id, Bytes first) {
+        List<Bytes> found = new ArrayList<>(1);
+        visitKeys(id, first, key -> !found.add(key));
+        return found.stream().findFirst();
     }
 
     void visitIds(long first, Predicate<Long> visitor) {

@@ -64,13 +64,16 @@ final class Leases {
     private final LeaseTable table;
     private final Deletions deletions;
     private final Allowance allowance;
+    private final int version;
 
     Leases(
             ProgramContext context,
             Head head,
             LeaseTable table,
             Deletions deletions,
-            Allowance allowance) {
+            Allowance allowance,
+            int version) {
+        this.version = version;
         this.context = context;
         this.head = head;
         this.table = table;
@@ -83,16 +86,28 @@ final class Leases {
             return renew(existing(renew.id()));
         }
         if (request instanceof Request.Grant grant) {
-            return grant(
-                    grant.id() == 0 ? unusedId() : grant.id(), grant.seconds(), grant.seconds());
+            return grant(grant, Bytes.EMPTY);
         }
         if (request instanceof Request.Revoke revoke) {
+            long keysBefore = head.keys;
             boolean isFinished = deletions.beginLease(existing(revoke.id()).id());
-            return new Result.Done(head.revision, isFinished);
+            return Fix.REVOCATIONS_COUNT_KEYS.isIn(version)
+                    ? new Result.Revoked(head.revision, isFinished, keysBefore - head.keys)
+                    : new Result.Done(head.revision, isFinished);
         }
         return request instanceof Request.Inspect inspect
                 ? inspect(inspect)
                 : list(((Request.ListLeases) request).first());
+    }
+
+    /** Runs a request that has passed {@link LeaseRights#check}. */
+    Result run(Request.OfLeases request, LeaseRights rights) {
+        if (request instanceof Request.Grant grant) {
+            return grant(grant, rights.user());
+        }
+        return request instanceof Request.ListLeases list
+                ? list(list.first(), rights)
+                : run(request);
     }
 
     /** Returns a lease, or refuses the request. A lease that is being deleted counts as missing. */
@@ -110,7 +125,12 @@ final class Leases {
         return id;
     }
 
-    Result.Lease grant(long id, long askedSeconds, long askedSecondsLeft) {
+    private Result.Lease grant(Request.Grant grant, Bytes owner) {
+        return grant(
+                grant.id() == 0 ? unusedId() : grant.id(), grant.seconds(), grant.seconds(), owner);
+    }
+
+    Result.Lease grant(long id, long askedSeconds, long askedSecondsLeft, Bytes owner) {
         if (askedSeconds > SECONDS_MAX) {
             throw new Refused(Result.Refusal.LEASE_TOO_LONG);
         }
@@ -119,7 +139,7 @@ final class Leases {
         }
         long seconds = Math.max(SECONDS_MIN, askedSeconds);
         long secondsLeft = Math.max(SECONDS_MIN, Math.min(seconds, askedSecondsLeft));
-        table.add(id, seconds, context.timeMillis() + secondsLeft * 1_000);
+        table.add(id, seconds, context.timeMillis() + secondsLeft * 1_000, owner);
         return Result.Lease.of(id, secondsLeft, seconds);
     }
 
@@ -158,6 +178,14 @@ final class Leases {
         List<Long> ids = new ArrayList<>();
         table.visitIds(first, id -> take(Long.BYTES) && ids.add(id));
         return new Result.LeaseIds(ids, !allowance.canRead());
+    }
+
+    private Result.OwnLeaseIds list(long first, LeaseRights rights) {
+        List<Long> page = new ArrayList<>();
+        table.visitIds(first, id -> page.add(id) && page.size() <= allowance.groupRows());
+        long next = page.size() > allowance.groupRows() ? page.remove(page.size() - 1) : 0;
+        page.forEach(id -> take(Long.BYTES));
+        return new Result.OwnLeaseIds(page.stream().filter(rights::maySee).toList(), next);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd.program;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.KeyRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +88,9 @@ public sealed interface Request {
      */
     record Grant(long id, long seconds) implements OfLeases {}
 
-    /** Revokes a lease, and returns a {@link Result.Done}. */
+    /**
+     * Revokes a lease, and returns a {@link Result.Revoked}; in version 1, a {@link Result.Done}.
+     */
     record Revoke(long id) implements OfLeases {}
 
     /** Renews a lease, and returns a {@link Result.Lease}. */
@@ -101,9 +104,18 @@ public sealed interface Request {
 
     /**
      * Returns {@link Result.LeaseIds}, starting at {@code first}. Ids are ordered as unsigned
-     * numbers.
+     * numbers. If restricted, it returns {@link Result.OwnLeaseIds}.
      */
     record ListLeases(long first) implements OfLeases {}
+
+    /**
+     * A request of a user who may not touch all keys. It is refused as {@link
+     * Result.Refusal#DENIED} if it uses a lease of others; see {@link LeaseRights}. The front end
+     * checks the keys that the request names.
+     *
+     * @param keys those that the user may write, or, for a read-only request, read
+     */
+    record Restricted(Bytes user, KeyRanges keys, Request request) implements Request {}
 
     /** Starts an import, and returns a {@link Result.Token}. */
     record BeginImport() implements OfImport {}
@@ -120,8 +132,28 @@ public sealed interface Request {
      */
     record EndImport(long token, long revision, boolean keepsData) implements OfImport {}
 
+    /** The request itself, without its restriction. */
+    default Request unrestricted() {
+        return this instanceof Restricted restricted ? restricted.request() : this;
+    }
+
+    /** Whether a restriction matters to it: it may touch keys that it does not name. */
+    default boolean usesLeases() {
+        if (this instanceof Txn txn) {
+            return txn.success().stream().anyMatch(Request::usesLeases)
+                    || txn.failure().stream().anyMatch(Request::usesLeases);
+        }
+        if (this instanceof Inspect inspect) {
+            return inspect.firstKey().isPresent();
+        }
+        return this instanceof Put put ? put.lease() != 0 : this instanceof OfLeases;
+    }
+
     /** Whether the request is certain to change nothing, in any state. */
     default boolean isReadOnly() {
+        if (this instanceof Restricted restricted) {
+            return restricted.request().isReadOnly();
+        }
         if (this instanceof Txn txn) {
             return txn.success().stream().allMatch(Request::isReadOnly)
                     && txn.failure().stream().allMatch(Request::isReadOnly);

@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd.program;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.KeyRanges;
 import java.util.List;
 
 /** The encoding of requests: a tag, then the fields in the order of their declaration. */
@@ -24,10 +25,17 @@ final class RequestCodec {
     private static final int BEGIN_IMPORT = 16;
     private static final int IMPORT = 17;
     private static final int END_IMPORT = 18;
+    private static final int RESTRICTED = 19;
 
     private RequestCodec() {}
 
     static Bytes encode(Request request) {
+        if (request instanceof Request.Restricted restricted) {
+            Bytes inner = encode(restricted.request());
+            Encoder head =
+                    new Encoder(64 + inner.size()).number(RESTRICTED).bytes(restricted.user());
+            return head.keys(restricted.keys().bounds()).raw(inner).finish();
+        }
         Encoder out =
                 new Encoder(
                         request instanceof Request.Put put
@@ -109,7 +117,26 @@ final class RequestCodec {
     }
 
     static Request read(Decoder in) {
-        int tag = in.upTo(END_IMPORT);
+        int tag = in.upTo(RESTRICTED);
+        return tag == RESTRICTED ? readRestricted(in) : read(tag, in);
+    }
+
+    private static Request readRestricted(Decoder in) {
+        Bytes user = in.bytes();
+        List<Bytes> bounds = in.list(Decoder::bytes);
+        Request request = read(in.upTo(LIST_LEASES), in);
+        for (int i = 1; i < bounds.size(); i++) {
+            if (bounds.get(i - 1).compareTo(bounds.get(i)) >= 0) {
+                throw Decoder.malformed();
+            }
+        }
+        if (user.isEmpty() || user.size() > Request.KEY_BYTES_MAX || !request.usesLeases()) {
+            throw Decoder.malformed();
+        }
+        return new Request.Restricted(user, new KeyRanges(bounds), request);
+    }
+
+    private static Request read(int tag, Decoder in) {
         return switch (tag) {
             case CONTINUE -> new Request.Continue(Selection.read(in), Place.read(in));
             case COUNT -> new Request.Count(KeySpan.read(in), Place.read(in));

@@ -21,7 +21,9 @@ public sealed interface Result {
         /**
          * The queried node has not yet applied the history up to the {@link Place} in the request.
          */
-        BEHIND
+        BEHIND,
+        /** A {@link Request.Restricted} uses a lease of others. */
+        DENIED
     }
 
     /**
@@ -83,6 +85,22 @@ public sealed interface Result {
             return new Lease(id, secondsLeft, seconds, List.of(), Optional.empty());
         }
     }
+
+    /**
+     * The result of a revocation.
+     *
+     * @param revision the store's revision after this step
+     * @param isFinished as in {@link Deleted}
+     * @param keys the number of keys that this step has deleted
+     */
+    record Revoked(long revision, boolean isFinished, long keys) implements Result {}
+
+    /**
+     * The ids in one page that a restricted user may see.
+     *
+     * @param next the first id of the next page; 0 if there is none
+     */
+    record OwnLeaseIds(List<Long> ids, long next) implements Result {}
 
     /** One page of lease ids. */
     record LeaseIds(List<Long> ids, boolean hasMore) implements Result {}

@@ -15,6 +15,8 @@ final class ResultCodec {
     private static final int TURNOVER = 9;
     private static final int EVENTS = 10;
     private static final int TOKEN = 11;
+    private static final int REVOKED = 12;
+    private static final int OWN_LEASE_IDS = 13;
 
     private ResultCodec() {}
 
@@ -60,6 +62,12 @@ final class ResultCodec {
                     .write(out.number(EVENTS).list(events.changes(), ResultCodec::writeChange));
         } else if (result instanceof Result.Token token) {
             out.number(TOKEN).number(token.token());
+        } else if (result instanceof Result.Revoked end) {
+            out.number(REVOKED).number(end.revision()).flag(end.isFinished()).number(end.keys());
+        } else if (result instanceof Result.OwnLeaseIds own) {
+            out.number(OWN_LEASE_IDS)
+                    .list(own.ids(), (id, same) -> out.number(id))
+                    .number(own.next());
         }
     }
 
@@ -82,7 +90,7 @@ final class ResultCodec {
     }
 
     static Result read(Decoder in) {
-        return switch (in.upTo(TOKEN)) {
+        return switch (in.upTo(OWN_LEASE_IDS)) {
             case REFUSAL -> in.oneOf(Result.Refusal.values());
             case PART -> readPart(in);
             case STORED -> new Result.Stored(in.number(), in.optional(ResultCodec::readPart));
@@ -98,6 +106,8 @@ final class ResultCodec {
                     new Result.Turnover(
                             in.list(Decoder::bytes), in.list(Decoder::bytes), in.flag());
             case EVENTS -> new Result.Events(in.list(ResultCodec::readChange), Place.read(in));
+            case REVOKED -> new Result.Revoked(in.number(), in.flag(), in.number());
+            case OWN_LEASE_IDS -> new Result.OwnLeaseIds(in.list(Decoder::number), in.number());
             default -> new Result.Token(in.number());
         };
     }

@@ -14,6 +14,7 @@ final class Run {
     private final PlainTable meta;
     private final Head head;
     private final Allowance allowance;
+    private final LeaseTable table;
     private final Deletions deletions;
     private final Operations operations;
     private final Queries queries;
@@ -27,11 +28,11 @@ final class Run {
         this.head = new Head(meta, context.restoredVersion());
         this.allowance = allowance;
         History history = new History(context, head, allowance);
-        LeaseTable table = new LeaseTable(meta, head, allowance);
+        this.table = new LeaseTable(meta, head, allowance);
         this.deletions = new Deletions(head, history, table, allowance);
         this.operations = new Operations(head, history, table, deletions, allowance, version);
         this.queries = new Queries(head, history, allowance);
-        this.leases = new Leases(context, head, table, deletions, allowance);
+        this.leases = new Leases(context, head, table, deletions, allowance, version);
         this.sweeper = new Sweeper(head, history, allowance, context.timeMillis());
         this.imports = new Imports(context, head, history, table, leases, meta::clear);
     }
@@ -40,7 +41,7 @@ final class Run {
     Bytes serve(List<Request> requests, boolean writes) {
         List<Result> results = new ArrayList<>();
         for (Request request : requests) {
-            boolean waitsForDeletion = writes && !(request instanceof Request.Renew);
+            boolean waitsForDeletion = writes && !(request.unrestricted() instanceof Request.Renew);
             if (!allowance.canRead()
                     || (waitsForDeletion && !deletions.resume())
                     || !allowance.canChange()) {
@@ -71,6 +72,8 @@ final class Run {
             return operations.run(operation);
         } else if (request instanceof Request.OfLeases ofLeases) {
             return leases.run(ofLeases);
+        } else if (request instanceof Request.Restricted restricted) {
+            return runRestricted(restricted);
         } else if (request instanceof Request.Events events) {
             return queries.events(events);
         } else if (request instanceof Request.Continue read) {
@@ -83,6 +86,14 @@ final class Run {
             return sweeper.compact(compact.revision());
         }
         return new Result.Done(head.revision, true);
+    }
+
+    private Result runRestricted(Request.Restricted restricted) {
+        LeaseRights rights = new LeaseRights(table, restricted);
+        rights.check(restricted.request());
+        return restricted.request() instanceof Request.OfLeases ofLeases
+                ? leases.run(ofLeases, rights)
+                : dispatch(restricted.request());
     }
 
     void wake() {

@@ -5,6 +5,11 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
+import io.quorate.kv.etcd.meter.MethodMeter;
+import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.access.Rights;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -19,6 +24,7 @@ public record EtcdMethod(
         MethodDescriptor<Message, Message> grpc,
         Message request,
         List<String> paths,
+        MethodMeter meter,
         Function<Call, CallListener> handler) {
 
     /**
@@ -65,6 +71,12 @@ public record EtcdMethod(
 
     public boolean sendsManyReplies() {
         return !grpc.getType().serverSendsOneMessage();
+    }
+
+    /** Meters a call that is refused before it is opened. */
+    public void onRefused(KvCaller caller, EtcdException error) {
+        meter.recordRefusal(
+                Requester.of(caller, Rights.ofUnknown(""), EtcdServices.PROTOCOL), error);
     }
 
     public CallListener open(Call call) {

@@ -2,11 +2,17 @@ package io.quorate.kv.etcd.service;
 
 import io.quorate.kv.etcd.lock.Elections;
 import io.quorate.kv.etcd.lock.Locks;
+import io.quorate.kv.etcd.meter.Culprits;
+import io.quorate.kv.etcd.meter.EtcdMetrics;
+import io.quorate.kv.etcd.meter.KeySizes;
+import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.store.EtcdException.Code;
 import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.etcd.store.Spool;
 import io.quorate.kv.etcd.v3.CampaignRequest;
 import io.quorate.kv.etcd.v3.CompactionRequest;
 import io.quorate.kv.etcd.v3.DeleteRangeRequest;
+import io.quorate.kv.etcd.v3.LeaderKey;
 import io.quorate.kv.etcd.v3.LeaderRequest;
 import io.quorate.kv.etcd.v3.LeaseGrantRequest;
 import io.quorate.kv.etcd.v3.LeaseKeepAliveRequest;
@@ -21,9 +27,18 @@ import io.quorate.kv.etcd.v3.ResignRequest;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import io.quorate.kv.etcd.v3.UnlockRequest;
 import io.quorate.kv.etcd.v3.WatchRequest;
+import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.Refusal;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.access.Rights;
+import io.quorate.kv.protocol.meter.RequestMeter;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** All methods of etcd's API, as one node serves them. Thread-safe. */
 public final class EtcdServices {
@@ -33,6 +48,9 @@ public final class EtcdServices {
 
     private final EtcdStore store;
     private final Spool spool;
+    private final Access access;
+    private final AuditedWrites audited;
+    private final EtcdMetrics metrics;
     private final LongCalls longCalls;
     private final List<EtcdMethod> methods;
 
@@ -42,95 +60,157 @@ public final class EtcdServices {
      * @param tls whether clients connect with TLS, for the members' URLs
      */
     public EtcdServices(KvNode node, EtcdStore store, Spool spool, String version, boolean tls) {
-        Access access = new Access(node);
+        this.access = new Access(node);
+        this.audited = new AuditedWrites(store);
         this.store = store;
         this.spool = spool;
         this.longCalls = new LongCalls(access);
-        MethodTable table = new MethodTable(node, access, spool);
+        RequestMeter meter = RequestMeter.of(node);
+        meter.setStoredKeys(new KeySizes(node, store));
+        meter.setCulpritFinder(Culprits::find);
+        MethodTable table = new MethodTable(node, meter, access, spool);
         addKeys(table, new HealthRead(node, store));
         addLeases(table);
         addLocks(table, new Locks(store));
         addElections(table, new Elections(store));
-        new NodeMethods(node, store, access, version, tls).addTo(table);
+        new NodeMethods(node, store, version, tls).addTo(table);
+        new AuthMethods(store, access).addTo(table);
         UnofferedMethods.addTo(table);
         this.methods = table.methods();
+        this.metrics =
+                new EtcdMetrics(meter, store, methods.stream().map(EtcdMethod::meter).toList());
     }
 
     private void addKeys(MethodTable table, HealthRead reads) {
-        table.add("KV/Range", RangeRequest.getDefaultInstance(), "kv/range").lists(reads::range);
+        table.add("KV/Range", RangeRequest.getDefaultInstance(), "kv/range")
+                .lists(
+                        Rule.roleOr(KvRole.READ, HealthRead::lack),
+                        range -> range.getSerializable() ? Route.STALE_READ : Route.READ,
+                        reads::range);
         table.add("KV/Put", PutRequest.getDefaultInstance(), "kv/put")
-                .needs(put -> KvRole.WRITE, store::put);
+                .lists(Rule.roleOr(KvRole.WRITE, KeyRules::put), put -> Route.WRITE, store::put);
         table.add("KV/DeleteRange", DeleteRangeRequest.getDefaultInstance(), "kv/deleterange")
-                .needs(deletion -> KvRole.WRITE, store::deleteRange);
+                .lists(
+                        Rule.roleOr(KvRole.WRITE, KeyRules::delete),
+                        deletion -> Route.WRITE,
+                        audited::deleteRange);
         table.add("KV/Txn", TxnRequest.getDefaultInstance(), "kv/txn")
-                .needs(txn -> EtcdStore.isReadOnly(txn) ? KvRole.READ : KvRole.WRITE, store::txn);
+                .lists(
+                        Rule.roleOr(KvRole.WRITE, KeyRules::txn),
+                        EtcdServices::routeOf,
+                        audited::txn);
         table.add("KV/Compact", CompactionRequest.getDefaultInstance(), "kv/compaction")
-                .writes(store::compact);
+                .serves(
+                        (rights, request) -> KeyRules.compact(rights, access.control()::users),
+                        Route.WRITE,
+                        audited::compact);
         table.add("Watch/Watch", WatchRequest.getDefaultInstance(), "watch")
-                .opens(call -> WatchCall.open(call, longCalls, store, spool));
+                .waits((call, guard) -> WatchCall.open(call, guard, longCalls, store, spool));
+    }
+
+    private static Route routeOf(TxnRequest txn) {
+        if (!EtcdStore.isReadOnly(txn)) {
+            return Route.WRITE;
+        }
+        return EtcdStore.isSerializable(txn) ? Route.STALE_READ : Route.READ;
     }
 
     private void addLeases(MethodTable table) {
         table.add("Lease/LeaseGrant", LeaseGrantRequest.getDefaultInstance(), "lease/grant")
-                .writes(store::leaseGrant);
+                .serves(KeyRules::writeSome, Route.WRITE, store::leaseGrant);
         table.add(
                         "Lease/LeaseRevoke",
                         LeaseRevokeRequest.getDefaultInstance(),
                         "lease/revoke",
                         "kv/lease/revoke")
-                .writes(store::leaseRevoke);
+                .serves(KeyRules::writeSome, Route.WRITE, audited::revoke);
         table.add(
                         "Lease/LeaseKeepAlive",
                         LeaseKeepAliveRequest.getDefaultInstance(),
                         "lease/keepalive")
-                .opens(call -> KeepAliveCall.open(call, longCalls, store));
+                .waits((call, guard) -> KeepAliveCall.open(call, guard, longCalls, store));
         table.add(
                         "Lease/LeaseTimeToLive",
                         LeaseTimeToLiveRequest.getDefaultInstance(),
                         "lease/timetolive",
                         "kv/lease/timetolive")
-                .lists(store::leaseTimeToLive);
+                .lists(KeyRules::useSome, request -> Route.READ, store::leaseTimeToLive);
         table.add(
                         "Lease/LeaseLeases",
                         LeaseLeasesRequest.getDefaultInstance(),
                         "lease/leases",
                         "kv/lease/leases")
-                .lists(store::leaseLeases);
+                .lists(KeyRules::useSome, request -> Route.READ, store::leaseLeases);
     }
 
     private void addLocks(MethodTable table, Locks locks) {
         table.add("Lock/Lock", LockRequest.getDefaultInstance(), "lock/lock")
-                .opens(
-                        call ->
+                .waits(
+                        (call, guard) ->
                                 new WaitingCall(
                                         call,
+                                        guard,
                                         longCalls,
-                                        request ->
-                                                locks.lock(
-                                                        (LockRequest) request, call::hasGivenUp)));
+                                        request -> locks.lock((LockRequest) request, guard)));
         table.add("Lock/Unlock", UnlockRequest.getDefaultInstance(), "lock/unlock")
-                .writes(locks::unlock);
+                .serves(
+                        (rights, request) ->
+                                KeyRules.write(rights, KeyRules.span(request.getKey()), false),
+                        Route.WRITE,
+                        locks::unlock);
     }
 
     private void addElections(MethodTable table, Elections elections) {
         table.add("Election/Campaign", CampaignRequest.getDefaultInstance(), "election/campaign")
-                .opens(
-                        call ->
+                .waits(
+                        (call, guard) ->
                                 new WaitingCall(
                                         call,
+                                        guard,
                                         longCalls,
                                         request ->
                                                 elections.campaign(
-                                                        (CampaignRequest) request,
-                                                        call::hasGivenUp)));
+                                                        (CampaignRequest) request, guard)));
         table.add("Election/Proclaim", ProclaimRequest.getDefaultInstance(), "election/proclaim")
-                .writes(elections::proclaim);
+                .serves(
+                        (rights, request) -> lackFor(rights, request.getLeader()),
+                        Route.WRITE,
+                        elections::proclaim);
         table.add("Election/Leader", LeaderRequest.getDefaultInstance(), "election/leader")
-                .reads(elections::leader);
+                .serves(
+                        (rights, request) -> KeyRules.read(rights, Locks.keysOf(request.getName())),
+                        Route.READ,
+                        (request, guard) -> elections.leader(request));
         table.add("Election/Observe", LeaderRequest.getDefaultInstance(), "election/observe")
-                .opens(call -> new ObserveCall(call, longCalls, elections));
+                .waits((call, guard) -> new ObserveCall(call, guard, longCalls, elections));
         table.add("Election/Resign", ResignRequest.getDefaultInstance(), "election/resign")
-                .writes(elections::resign);
+                .serves(
+                        (rights, request) -> lackFor(rights, request.getLeader()),
+                        Route.WRITE,
+                        elections::resign);
+    }
+
+    private static Optional<Lack> lackFor(Rights rights, LeaderKey leader) {
+        return KeyRules.write(rights, KeyRules.span(leader.getKey()), true);
+    }
+
+    /** The page {@code /metrics}. Like the node's own, only a users file closes it. */
+    public CompletionStage<String> metrics(KvCaller caller) {
+        AccessControl control = access.control();
+        Rights rights = control.identify(caller);
+        if (rights.isKnown() || !control.hasUsersFile()) {
+            return metrics.page();
+        }
+        control.audit()
+                .refuse(
+                        Requester.of(caller, rights, PROTOCOL),
+                        Refusal.Reason.LOGIN,
+                        "/metrics",
+                        "");
+        return CompletableFuture.failedFuture(
+                new EtcdException(
+                        Code.UNAUTHENTICATED,
+                        "the metrics need a user with the role monitor: send its token in the header Authorization"));
     }
 
     public List<EtcdMethod> methods() {

@@ -5,7 +5,7 @@ import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.etcd.v3.LeaseKeepAliveRequest;
 import io.quorate.kv.etcd.v3.LeaseKeepAliveResponse;
-import io.quorate.kv.protocol.KvRole;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -29,25 +29,45 @@ final class KeepAliveCall extends LongCall {
      */
     private final AtomicInteger answered = new AtomicInteger();
 
-    private KeepAliveCall(Call call, LongCalls calls, EtcdStore store) {
-        super(call, KvRole.WRITE, calls);
+    /** Completes when the last renewal has been passed to the store. */
+    private volatile CompletableFuture<Void> passed = CompletableFuture.completedFuture(null);
+
+    private KeepAliveCall(Call call, CallGuard guard, LongCalls calls, EtcdStore store) {
+        super(call, guard, calls);
         this.store = store;
     }
 
-    static CallListener open(Call call, LongCalls calls, EtcdStore store) {
-        KeepAliveCall renewals = new KeepAliveCall(call, calls, store);
-        if (renewals.admit()) {
-            renewals.request(RENEWALS_MAX);
-        }
+    static CallListener open(Call call, CallGuard guard, LongCalls calls, EtcdStore store) {
+        KeepAliveCall renewals = new KeepAliveCall(call, guard, calls, store);
+        renewals.admit(
+                KeyRules::writeSome,
+                LeaseKeepAliveRequest.getDefaultInstance(),
+                true,
+                () -> renewals.request(RENEWALS_MAX));
         return renewals;
     }
 
     @Override
     public void onRequest(Message request) {
+        unfinished.incrementAndGet();
+        if (passed.isDone() && access().control().isCurrent()) {
+            renew((LeaseKeepAliveRequest) request);
+            return;
+        }
+        passed =
+                passed.thenCompose(earlier -> access().catchUp(true))
+                        .thenRun(() -> renew((LeaseKeepAliveRequest) request))
+                        .whenComplete(
+                                (none, failure) -> {
+                                    if (failure != null) {
+                                        fail(EtcdException.of(failure));
+                                    }
+                                });
+    }
+
+    private void renew(LeaseKeepAliveRequest request) {
         if (isAllowed()) {
-            unfinished.incrementAndGet();
-            store.leaseKeepAlive((LeaseKeepAliveRequest) request, this::hasGivenUp)
-                    .whenComplete(this::onRenewed);
+            store.leaseKeepAlive(request, guard()).whenComplete(this::onRenewed);
         }
     }
 

@@ -3,38 +3,67 @@ package io.quorate.kv.etcd.service;
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.SpooledReply;
-import io.quorate.kv.protocol.KvRole;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A call that may stay open indefinitely. It ends when the node shuts down, when the caller loses
- * the required role, or when the node loses its leader and the call requires one. Thread-safe.
+ * the right to it, or when the node loses its leader and the call requires one. Thread-safe.
  */
 abstract class LongCall implements CallListener {
 
     private final Call call;
-    private final KvRole role;
+    private final CallGuard guard;
     private final LongCalls calls;
     private volatile boolean ended;
+
+    /** Checks the caller's current rights. */
+    private volatile Supplier<Optional<EtcdException>> refusal =
+            () -> Optional.of(EtcdException.permissionDenied());
 
     /** The future that was last passed to {@link #await}. It is cancelled when the call ends. */
     private volatile @Nullable CompletableFuture<?> awaited;
 
-    LongCall(Call call, KvRole role, LongCalls calls) {
+    LongCall(Call call, CallGuard guard, LongCalls calls) {
         this.call = call;
-        this.role = role;
+        this.guard = guard;
         this.calls = calls;
     }
 
-    /** Admits the call, or fails it. Returns whether it was admitted. */
-    final boolean admit() {
-        calls.access().refusal(call, role).ifPresent(this::fail);
-        if (!ended && !calls.add(this)) {
+    /** Runs {@code start} if the call is admitted, and otherwise fails it. */
+    final <Q> void admit(Rule<Q> rule, Q request, boolean needsQuorum, Runnable start) {
+        refusal = () -> guard.refusal(rule, request);
+        if (requiresLeader() && calls.access().isWithoutLeader()) {
+            fail(EtcdException.noLeader());
+        } else if (!calls.add(this)) {
             fail(EtcdException.stopped());
+        } else if (ended) {
+            calls.remove(this);
+        } else {
+            whenAllowed(needsQuorum, start);
         }
-        return !ended;
+    }
+
+    /** Runs a step once the node's users are current, if they still allow the call. */
+    final void whenAllowed(boolean needsQuorum, Runnable step) {
+        await(
+                calls.access().catchUp(needsQuorum),
+                current -> {
+                    if (isAllowed()) {
+                        step.run();
+                    }
+                });
+    }
+
+    final CallGuard guard() {
+        return guard;
+    }
+
+    final Access access() {
+        return calls.access();
     }
 
     final boolean requiresLeader() {
@@ -55,10 +84,12 @@ abstract class LongCall implements CallListener {
 
     /**
      * Whether the call is still open and authorized. Fails the call if its caller has lost the
-     * required role.
+     * right.
      */
     final boolean isAllowed() {
-        calls.access().refusal(call.caller(), role).ifPresent(this::fail);
+        if (!ended) {
+            refusal.get().ifPresent(this::fail);
+        }
         return !ended;
     }
 

@@ -1,42 +1,34 @@
 package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
-import io.quorate.kv.etcd.store.EtcdException;
-import io.quorate.kv.etcd.store.Failures;
+import io.grpc.MethodDescriptor;
+import io.quorate.kv.etcd.meter.MethodMeter;
 import io.quorate.kv.etcd.store.Spool;
-import io.quorate.kv.etcd.store.SpooledReply;
-import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.meter.RequestKind;
+import io.quorate.kv.protocol.meter.RequestMeter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/**
- * Collects the methods of the API, and wraps their handlers to count calls and check the caller's
- * role.
- */
+/** Collects the methods of the API. Each is metered, and must say who may call it. */
 final class MethodTable {
 
     private final List<EtcdMethod> methods = new ArrayList<>();
     private final KvNode node;
+    private final RequestMeter meter;
     private final Access access;
     private final Spool spool;
 
-    /** Serves a call whose reply may be too large for the memory. */
-    interface Handler<Q> {
-        CompletableFuture<? extends Message> serve(
-                Q request, BooleanSupplier hasGivenUp, SpooledReply spooled);
-    }
-
-    MethodTable(KvNode node, Access access, Spool spool) {
-        this.spool = spool;
+    MethodTable(KvNode node, RequestMeter meter, Access access, Spool spool) {
         this.node = node;
+        this.meter = meter;
         this.access = access;
+        this.spool = spool;
     }
 
     List<EtcdMethod> methods() {
@@ -50,6 +42,7 @@ final class MethodTable {
 
     /** A declared method that does not have a handler yet. */
     final class Row<Q extends Message> {
+
         private final String name;
         private final Q prototype;
         private final List<String> paths;
@@ -60,118 +53,68 @@ final class MethodTable {
             this.paths = paths;
         }
 
-        void reads(Function<Q, CompletableFuture<? extends Message>> handler) {
-            lists((request, spooled) -> handler.apply(request));
+        void serves(
+                Rule<Q> rule,
+                Route route,
+                BiFunction<Q, CallGuard, CompletableFuture<? extends Message>> handler) {
+            lists(
+                    rule,
+                    request -> route,
+                    (request, guard, spooled) -> handler.apply(request, guard));
         }
 
-        /** Sets the handler of a read whose reply may be too large for the memory. */
-        void lists(BiFunction<Q, SpooledReply, CompletableFuture<? extends Message>> handler) {
-            needs(
-                    request -> KvRole.READ,
-                    (request, hasGivenUp, spooled) -> handler.apply(request, spooled));
+        /** Sets a handler whose reply may be too large for the memory. */
+        void lists(Rule<Q> rule, Function<Q, Route> route, UnaryCall.Handler<Q> handler) {
+            unary(new UnaryCall.Service<>(Optional.of(rule), route, handler));
         }
 
-        /** Sets a handler that also gets the test {@link Call#hasGivenUp}. */
-        void writes(BiFunction<Q, BooleanSupplier, CompletableFuture<? extends Message>> handler) {
-            needs(
-                    request -> KvRole.WRITE,
-                    (request, hasGivenUp, spooled) -> handler.apply(request, hasGivenUp));
+        void answersAnyone(
+                Route route,
+                BiFunction<Q, CallGuard, CompletableFuture<? extends Message>> handler) {
+            unary(
+                    new UnaryCall.Service<>(
+                            Optional.empty(),
+                            request -> route,
+                            (request, guard, spooled) -> handler.apply(request, guard)));
         }
 
-        void needs(Function<Q, KvRole> role, Handler<Q> handler) {
+        private void unary(UnaryCall.Service<Q> service) {
+            opens(call -> new UnaryCall<>(call, service, access, spool.openReply()));
+        }
+
+        /** Sets the handler of a {@link LongCall}, which brings its own rule. */
+        void waits(BiFunction<Call, CallGuard, CallListener> handler) {
             opens(
-                    call ->
-                            new CallListener() {
-                                private final SpooledReply spooled = spool.openReply();
-
-                                @Override
-                                public void onRequest(Message request) {
-                                    run(call, cast(request), role, handler, spooled);
-                                }
-
-                                @Override
-                                public void onEnd() {
-                                    spooled.close();
-                                }
-                            });
+                    call -> {
+                        call.setKind(RequestKind.WAIT);
+                        return handler.apply(call, call.guard());
+                    });
         }
 
-        private void run(
-                Call call,
-                Q request,
-                Function<Q, KvRole> role,
-                Handler<Q> handler,
-                SpooledReply spooled) {
-            KvRole needed = role.apply(request);
-            Optional<EtcdException> refusal = access.refusal(call, needed);
-            if (refusal.isPresent()) {
-                call.fail(refusal.get());
-                return;
-            }
-            handler.serve(request, call::hasGivenUp, spooled)
-                    .whenComplete(
-                            Failures.reporting(
-                                    (reply, failure) -> {
-                                        if (failure == null) {
-                                            reply(call, reply, spooled, needed);
-                                        } else {
-                                            call.fail(EtcdException.of(failure));
-                                        }
-                                    }));
-        }
-
-        /** Sets a synchronous handler that needs no authentication. */
-        void answersAnyone(BiFunction<KvCaller, Q, Message> handler) {
-            opens(
-                    call ->
-                            request -> {
-                                try {
-                                    reply(
-                                            call,
-                                            handler.apply(call.caller(), cast(request)),
-                                            SpooledReply.NONE,
-                                            KvRole.READ);
-                                } catch (EtcdException e) {
-                                    call.fail(e);
-                                }
-                            });
-        }
-
-        /** Sets a handler that authorizes its callers itself. */
-        void opens(Function<Call, CallListener> handler) {
+        private void opens(Function<MeteredCall, CallListener> handler) {
+            MethodDescriptor<Message, Message> grpc =
+                    EtcdMethod.describe(name, prototype, prototype);
+            MethodMeter own =
+                    new MethodMeter(
+                            meter,
+                            Objects.requireNonNull(grpc.getServiceName()),
+                            Objects.requireNonNull(grpc.getBareMethodName()),
+                            typeOf(grpc),
+                            node.calls());
             methods.add(
                     new EtcdMethod(
-                            EtcdMethod.describe(name, prototype, prototype),
+                            grpc,
                             prototype,
                             paths,
-                            call -> {
-                                node.calls().increment();
-                                return handler.apply(call);
-                            }));
-        }
-
-        // The cast is safe: each request was parsed as the method's request type.
-        @SuppressWarnings("unchecked")
-        private Q cast(Message request) {
-            return (Q) request;
+                            own,
+                            call -> new MeteredCall(call, own, access).servedBy(handler)));
         }
     }
 
-    private static void reply(Call call, Message reply, SpooledReply spooled, KvRole role) {
-        if (call.send(reply, spooled)) {
-            call.complete();
-            return;
+    private static String typeOf(MethodDescriptor<?, ?> method) {
+        if (method.getType().serverSendsOneMessage()) {
+            return MethodMeter.UNARY;
         }
-        String problem =
-                "no memory for a reply of %d bytes (server.buffer_bytes_max)"
-                        .formatted(reply.getSerializedSize());
-        call.fail(
-                role == KvRole.READ
-                        ? EtcdException.ofServer(
-                                EtcdException.Code.RESOURCE_EXHAUSTED,
-                                problem + ": try again, or read in pages")
-                        : EtcdException.ofServer(
-                                EtcdException.Code.UNKNOWN,
-                                "the request has taken effect, but there is " + problem));
+        return method.getType().clientSendsOneMessage() ? "server_stream" : "bidi_stream";
     }
 }

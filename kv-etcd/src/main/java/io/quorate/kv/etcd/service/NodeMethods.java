@@ -6,10 +6,6 @@ import io.quorate.kv.etcd.store.StoreHash;
 import io.quorate.kv.etcd.v3.AlarmRequest;
 import io.quorate.kv.etcd.v3.AlarmResponse;
 import io.quorate.kv.etcd.v3.AlarmType;
-import io.quorate.kv.etcd.v3.AuthStatusRequest;
-import io.quorate.kv.etcd.v3.AuthStatusResponse;
-import io.quorate.kv.etcd.v3.AuthenticateRequest;
-import io.quorate.kv.etcd.v3.AuthenticateResponse;
 import io.quorate.kv.etcd.v3.DefragmentRequest;
 import io.quorate.kv.etcd.v3.DefragmentResponse;
 import io.quorate.kv.etcd.v3.HashKVRequest;
@@ -22,19 +18,20 @@ import io.quorate.kv.etcd.v3.MemberListResponse;
 import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.etcd.v3.StatusRequest;
 import io.quorate.kv.etcd.v3.StatusResponse;
-import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.WriteObstacle;
+import io.quorate.kv.protocol.access.AuditEvent;
+import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The methods of etcd's services Cluster, Maintenance and Auth, which answer from the node's own
- * status.
+ * The methods of etcd's services Cluster and Maintenance, which answer from the node's own status.
  */
 final class NodeMethods {
 
@@ -43,14 +40,14 @@ final class NodeMethods {
 
     private final KvNode node;
     private final EtcdStore store;
-    private final Access access;
+
     private final String version;
     private final String scheme;
 
-    NodeMethods(KvNode node, EtcdStore store, Access access, String version, boolean tls) {
+    NodeMethods(KvNode node, EtcdStore store, String version, boolean tls) {
         this.node = node;
         this.store = store;
-        this.access = access;
+
         this.version = version;
         this.scheme = tls ? "https://" : "http://";
     }
@@ -60,40 +57,53 @@ final class NodeMethods {
                         "Cluster/MemberList",
                         MemberListRequest.getDefaultInstance(),
                         "cluster/member/list")
-                .answersAnyone((caller, request) -> members(caller));
+                .answersAnyone(
+                        Route.STATUS,
+                        (request, guard) ->
+                                CompletableFuture.completedFuture(
+                                        members(guard.rights().isKnown())));
         table.add("Maintenance/Status", StatusRequest.getDefaultInstance(), "maintenance/status")
-                .reads(request -> CompletableFuture.completedFuture(status()));
+                .serves(
+                        Rule.role(KvRole.MONITOR),
+                        Route.STATUS,
+                        (request, guard) -> CompletableFuture.completedFuture(status()));
         table.add("Maintenance/Alarm", AlarmRequest.getDefaultInstance(), "maintenance/alarm")
-                .reads(this::alarms);
+                .serves(NodeMethods::lackForAlarms, Route.STATUS, this::alarms);
         table.add(
                         "Maintenance/Defragment",
                         DefragmentRequest.getDefaultInstance(),
                         "maintenance/defragment")
-                .writes(
-                        (request, hasGivenUp) ->
-                                CompletableFuture.completedFuture(
-                                        DefragmentResponse.newBuilder()
-                                                .setHeader(store.header())
-                                                .build()));
+                .serves(Rule.role(KvRole.WRITE), Route.STATUS, this::defragment);
         table.add("Maintenance/Hash", HashRequest.getDefaultInstance(), "maintenance/hash")
-                .reads(request -> store.hash(0).thenApply(this::hash));
+                .serves(
+                        KeyRules::readAll,
+                        Route.STALE_READ,
+                        (request, guard) -> store.hash(0).thenApply(this::hash));
         table.add("Maintenance/HashKV", HashKVRequest.getDefaultInstance(), "maintenance/hashkv")
-                .reads(request -> store.hash(request.getRevision()).thenApply(this::hashOfKeys));
-        table.add(
-                        "Auth/Authenticate",
-                        AuthenticateRequest.getDefaultInstance(),
-                        "auth/authenticate")
-                .answersAnyone(this::authenticate);
-        table.add("Auth/AuthStatus", AuthStatusRequest.getDefaultInstance(), "auth/status")
-                .answersAnyone((caller, request) -> authStatus());
+                .serves(
+                        KeyRules::readAll,
+                        Route.STALE_READ,
+                        (request, guard) ->
+                                store.hash(request.getRevision()).thenApply(this::hashOfKeys));
+    }
+
+    private static Optional<Lack> lackForAlarms(Rights rights, AlarmRequest request) {
+        return Lack.ofMethodUnless(
+                request.getAction() == AlarmRequest.AlarmAction.GET || rights.has(KvRole.READ));
+    }
+
+    private CompletableFuture<DefragmentResponse> defragment(
+            DefragmentRequest request, CallGuard guard) {
+        guard.record(AuditEvent.Kind.ADMIN, "", OptionalLong.empty(), null);
+        return CompletableFuture.completedFuture(
+                DefragmentResponse.newBuilder().setHeader(store.header()).build());
     }
 
     /**
      * Lists the members. Clients such as Patroni call this before they authenticate, so it is open
      * to all, but an unauthenticated caller gets no peer addresses.
      */
-    private MemberListResponse members(KvCaller caller) {
-        boolean isKnown = access.refusal(caller, KvRole.READ).isEmpty();
+    private MemberListResponse members(boolean isKnown) {
         MemberListResponse.Builder list = MemberListResponse.newBuilder().setHeader(store.header());
         for (MemberStatus member : membersIn(node.status())) {
             Member.Builder listed =
@@ -168,12 +178,15 @@ final class NodeMethods {
      * The alarms, which say that writes fail: NOSPACE for full disks, and one without a type for
      * any other obstacle. They clear by themselves, so disarming has no effect.
      */
-    private CompletableFuture<AlarmResponse> alarms(AlarmRequest request) {
+    private CompletableFuture<AlarmResponse> alarms(AlarmRequest request, CallGuard guard) {
         if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
             return CompletableFuture.failedFuture(
                     UnofferedMethods.error(
                             "raise alarms on request",
                             "'quorate status' shows the problems that it has found"));
+        }
+        if (request.getAction() == AlarmRequest.AlarmAction.DEACTIVATE) {
+            guard.record(AuditEvent.Kind.ADMIN, "disarm", OptionalLong.empty(), null);
         }
         return node.writeObstacle().thenApply(obstacle -> alarms(request, obstacle));
     }
@@ -204,22 +217,6 @@ final class NodeMethods {
                 .setHash(hash.hash())
                 .setCompactRevision(hash.compactedRevision() == 0 ? -1 : hash.compactedRevision())
                 .setHashRevision(hash.revision())
-                .build();
-    }
-
-    private AuthenticateResponse authenticate(KvCaller caller, AuthenticateRequest request) {
-        access.authenticate(caller, request.getPassword());
-        return AuthenticateResponse.newBuilder()
-                .setHeader(store.header())
-                .setToken(request.getPassword())
-                .build();
-    }
-
-    private AuthStatusResponse authStatus() {
-        return AuthStatusResponse.newBuilder()
-                .setHeader(store.header())
-                .setEnabled(access.hasUsers())
-                .setAuthRevision(1)
                 .build();
     }
 }

@@ -2,9 +2,9 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.lock.Elections;
+import io.quorate.kv.etcd.lock.Locks;
 import io.quorate.kv.etcd.lock.Observation;
 import io.quorate.kv.etcd.v3.LeaderRequest;
-import io.quorate.kv.protocol.KvRole;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -21,19 +21,27 @@ final class ObserveCall extends LongCall {
      */
     private final AtomicReference<@Nullable Observation> paused = new AtomicReference<>();
 
-    ObserveCall(Call call, LongCalls calls, Elections elections) {
-        super(call, KvRole.READ, calls);
+    ObserveCall(Call call, CallGuard guard, LongCalls calls, Elections elections) {
+        super(call, guard, calls);
         this.elections = elections;
     }
 
     @Override
     public void onRequest(Message request) {
-        if (admit()) {
-            await(elections.observe((LeaderRequest) request), this::onObserved);
-        }
+        LeaderRequest election = (LeaderRequest) request;
+        admit(
+                KeyRules::read,
+                Locks.keysOf(election.getName()),
+                true,
+                () -> await(elections.observe(election), this::onObserved));
     }
 
+    /** It was read through the leader, which may know of a change of rights before this node. */
     private void onObserved(Observation observation) {
+        whenAllowed(true, () -> send(observation));
+    }
+
+    private void send(Observation observation) {
         reply(observation.response());
         paused.set(observation);
         onReady();

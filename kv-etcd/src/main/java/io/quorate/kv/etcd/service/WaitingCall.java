@@ -1,7 +1,8 @@
 package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.etcd.lock.Locks;
+import io.quorate.kv.etcd.meter.RequestKeys;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -18,21 +19,24 @@ final class WaitingCall extends LongCall {
      */
     WaitingCall(
             Call call,
+            CallGuard guard,
             LongCalls calls,
             Function<Message, CompletableFuture<? extends Message>> handler) {
-        super(call, KvRole.WRITE, calls);
+        super(call, guard, calls);
         this.handler = handler;
     }
 
     @Override
     public void onRequest(Message request) {
-        if (admit()) {
-            await(
-                    handler.apply(request),
-                    reply -> {
-                        reply(reply);
-                        complete();
-                    });
-        }
+        admit(
+                (rights, queue) -> KeyRules.write(rights, queue, true),
+                Locks.keysOf(RequestKeys.first(request)),
+                true,
+                () -> await(handler.apply(request), this::onTurn));
+    }
+
+    private void onTurn(Message reply) {
+        reply(reply);
+        complete();
     }
 }

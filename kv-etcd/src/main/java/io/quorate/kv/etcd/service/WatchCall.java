@@ -1,6 +1,8 @@
 package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
+import io.quorate.admin.v1.Grant.Space;
+import io.quorate.kv.etcd.program.KeySpan;
 import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.etcd.store.Spool;
 import io.quorate.kv.etcd.store.SpooledReply;
@@ -14,7 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of watches. While the client does not read its replies, no further requests are read.
+ * A stream of watches, each of which needs the right to its keys. While the client does not read
+ * its replies, no further requests are read.
  */
 final class WatchCall extends LongCall implements WatchSink {
 
@@ -22,20 +25,20 @@ final class WatchCall extends LongCall implements WatchSink {
     private final Spool spool;
     private final AtomicBoolean paused = new AtomicBoolean();
 
-    /** Null if the call was refused. */
+    /** Null until the call is admitted. */
     private volatile @Nullable WatchStream stream;
 
-    private WatchCall(Call call, LongCalls calls, EtcdStore store, Spool spool) {
-        super(call, KvRole.READ, calls);
+    private WatchCall(Call call, CallGuard guard, LongCalls calls, EtcdStore store, Spool spool) {
+        super(call, guard, calls);
         this.store = store;
         this.spool = spool;
     }
 
-    static CallListener open(Call call, LongCalls calls, EtcdStore store, Spool spool) {
-        WatchCall watch = new WatchCall(call, calls, store, spool);
-        if (watch.admit()) {
-            watch.start();
-        }
+    static CallListener open(
+            Call call, CallGuard guard, LongCalls calls, EtcdStore store, Spool spool) {
+        WatchCall watch = new WatchCall(call, guard, calls, store, spool);
+        watch.admit(
+                Rule.role(KvRole.MONITOR), WatchRequest.getDefaultInstance(), false, watch::start);
         return watch;
     }
 
@@ -74,6 +77,18 @@ final class WatchCall extends LongCall implements WatchSink {
     @Override
     public void send(WatchResponse response) {
         reply(response);
+    }
+
+    @Override
+    public boolean mayRead(KeySpan span) {
+        return span.isWithin(guard().rights().readable(Space.ETCD));
+    }
+
+    @Override
+    public void onDenied(KeySpan span) {
+        if (isAllowed()) {
+            guard().refuse(Lack.of("read", span));
+        }
     }
 
     @Override

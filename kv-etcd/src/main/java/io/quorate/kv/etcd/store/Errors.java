@@ -75,6 +75,7 @@ final class Errors {
                     precondition("the store has keys or leases; an import needs an empty one");
             case IMPORT_REPLACED -> precondition("another import has replaced this one");
             case BEHIND -> timedOut();
+            case DENIED -> EtcdException.permissionDenied();
         };
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.kv.etcd.store;
 
+import io.quorate.kv.protocol.KvFailure;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -53,7 +54,7 @@ public final class EtcdException extends RuntimeException {
         this.isOutcomeUnknown = isOutcomeUnknown;
     }
 
-    EtcdException withUnknownOutcome() {
+    public EtcdException withUnknownOutcome() {
         return new EtcdException(code, getMessage(), true);
     }
 
@@ -67,12 +68,18 @@ public final class EtcdException extends RuntimeException {
         return new EtcdException(code, "etcdserver: " + text);
     }
 
-    /** Unwraps the failure of a future. Any other exception becomes an internal error. */
+    /**
+     * Unwraps the failure of a future, or translates a node's failure. Any other exception becomes
+     * an internal error.
+     */
     public static EtcdException of(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
+        if (cause instanceof KvFailure ofNode) {
+            return Errors.of(ofNode.detail());
+        }
         return cause instanceof EtcdException known
                 ? known
                 : ofServer(Code.INTERNAL, cause.toString());
@@ -80,6 +87,10 @@ public final class EtcdException extends RuntimeException {
 
     public static EtcdException noLeader() {
         return ofServer(Code.UNAVAILABLE, "no leader");
+    }
+
+    public static EtcdException permissionDenied() {
+        return ofServer(Code.PERMISSION_DENIED, "permission denied");
     }
 
     public static EtcdException stopped() {

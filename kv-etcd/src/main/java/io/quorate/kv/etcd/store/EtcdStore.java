@@ -26,27 +26,24 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvNode;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /**
  * etcd's KV, Watch and Lease services at one node. It validates requests, but does not authorize
- * them. Thread-safe; no method blocks or throws.
+ * the keys that they name. Thread-safe; no method blocks or throws.
  *
  * <p>A future fails with an {@link EtcdException}. It completes on a thread of the store, which its
  * callbacks must not block. Until it completes, the store counts the reply against the node's
  * {@link BufferLimit}; the caller counts requests and unsent replies.
  *
- * <p>A write takes a test of whether its client has given up, which any thread may call. From then
- * on the write is dropped, and its future fails, unless it may have reached a leader. Without the
- * test, the client is {@link #PATIENT}.
+ * <p>A call without a {@link Sender} is that of a {@link #PATIENT} one.
  *
  * <p>A call with a {@link SpooledReply} may leave the long lists of its response there. Without
  * one, the response is complete, and must fit into the memory for clients.
  */
 public interface EtcdStore extends AutoCloseable {
 
-    /** For the writes of a caller that never gives up. */
-    BooleanSupplier PATIENT = () -> false;
+    /** A caller with all rights who never gives up. */
+    Sender PATIENT = () -> false;
 
     /**
      * Starts the store of a front end on its own threads. {@code settings} has the values of {@link
@@ -66,9 +63,14 @@ public interface EtcdStore extends AutoCloseable {
         return new ReplicatedStore(node, buffers, settings, loops);
     }
 
-    /** Whether a transaction has no write in any branch, so that the role {@code read} suffices. */
+    /** Whether a transaction has no write in any branch. */
     static boolean isReadOnly(TxnRequest request) {
         return KvRequests.isReadOnly(request);
+    }
+
+    /** Whether a transaction that is read-only accepts this node's state, however old it is. */
+    static boolean isSerializable(TxnRequest request) {
+        return KvRequests.isSerializable(request);
     }
 
     /**
@@ -84,11 +86,10 @@ public interface EtcdStore extends AutoCloseable {
         return range(request, SpooledReply.NONE);
     }
 
-    CompletableFuture<PutResponse> put(
-            PutRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled);
+    CompletableFuture<PutResponse> put(PutRequest request, Sender sender, SpooledReply spooled);
 
-    default CompletableFuture<PutResponse> put(PutRequest request, BooleanSupplier hasGivenUp) {
-        return put(request, hasGivenUp, SpooledReply.NONE);
+    default CompletableFuture<PutResponse> put(PutRequest request, Sender sender) {
+        return put(request, sender, SpooledReply.NONE);
     }
 
     default CompletableFuture<PutResponse> put(PutRequest request) {
@@ -96,44 +97,40 @@ public interface EtcdStore extends AutoCloseable {
     }
 
     CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled);
+            DeleteRangeRequest request, Sender sender, SpooledReply spooled);
 
     default CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, BooleanSupplier hasGivenUp) {
-        return deleteRange(request, hasGivenUp, SpooledReply.NONE);
+            DeleteRangeRequest request, Sender sender) {
+        return deleteRange(request, sender, SpooledReply.NONE);
     }
 
     default CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request) {
         return deleteRange(request, PATIENT);
     }
 
-    CompletableFuture<TxnResponse> txn(
-            TxnRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled);
+    CompletableFuture<TxnResponse> txn(TxnRequest request, Sender sender, SpooledReply spooled);
 
-    default CompletableFuture<TxnResponse> txn(TxnRequest request, BooleanSupplier hasGivenUp) {
-        return txn(request, hasGivenUp, SpooledReply.NONE);
+    default CompletableFuture<TxnResponse> txn(TxnRequest request, Sender sender) {
+        return txn(request, sender, SpooledReply.NONE);
     }
 
     default CompletableFuture<TxnResponse> txn(TxnRequest request) {
         return txn(request, PATIENT);
     }
 
-    CompletableFuture<CompactionResponse> compact(
-            CompactionRequest request, BooleanSupplier hasGivenUp);
+    CompletableFuture<CompactionResponse> compact(CompactionRequest request, Sender sender);
 
     default CompletableFuture<CompactionResponse> compact(CompactionRequest request) {
         return compact(request, PATIENT);
     }
 
-    CompletableFuture<LeaseGrantResponse> leaseGrant(
-            LeaseGrantRequest request, BooleanSupplier hasGivenUp);
+    CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request, Sender sender);
 
     default CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request) {
         return leaseGrant(request, PATIENT);
     }
 
-    CompletableFuture<LeaseRevokeResponse> leaseRevoke(
-            LeaseRevokeRequest request, BooleanSupplier hasGivenUp);
+    CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request, Sender sender);
 
     default CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request) {
         return leaseRevoke(request, PATIENT);
@@ -141,7 +138,7 @@ public interface EtcdStore extends AutoCloseable {
 
     /** Renews a lease once. Renewals complete in the order of their calls. */
     CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
-            LeaseKeepAliveRequest request, BooleanSupplier hasGivenUp);
+            LeaseKeepAliveRequest request, Sender sender);
 
     default CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
             LeaseKeepAliveRequest request) {
@@ -149,18 +146,18 @@ public interface EtcdStore extends AutoCloseable {
     }
 
     CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
-            LeaseTimeToLiveRequest request, SpooledReply spooled);
+            LeaseTimeToLiveRequest request, Sender sender, SpooledReply spooled);
 
     default CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
             LeaseTimeToLiveRequest request) {
-        return leaseTimeToLive(request, SpooledReply.NONE);
+        return leaseTimeToLive(request, PATIENT, SpooledReply.NONE);
     }
 
     CompletableFuture<LeaseLeasesResponse> leaseLeases(
-            LeaseLeasesRequest request, SpooledReply spooled);
+            LeaseLeasesRequest request, Sender sender, SpooledReply spooled);
 
     default CompletableFuture<LeaseLeasesResponse> leaseLeases(LeaseLeasesRequest request) {
-        return leaseLeases(request, SpooledReply.NONE);
+        return leaseLeases(request, PATIENT, SpooledReply.NONE);
     }
 
     /** Opens a stream of watches, which the caller must close. */

@@ -18,7 +18,6 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.batch.CallLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -118,16 +117,16 @@ final class KvCalls {
                 failure ->
                         CompletableFuture.failedFuture(
                                 EtcdException.ofServer(
-                                        EtcdException.Code.UNKNOWN,
-                                        "the request has taken effect, but its reply cannot be read ("
-                                                + EtcdException.of(failure).getMessage()
-                                                + ")")));
+                                                EtcdException.Code.UNKNOWN,
+                                                "the request has taken effect, but its reply cannot be read ("
+                                                        + EtcdException.of(failure).getMessage()
+                                                        + ")")
+                                        .withUnknownOutcome()));
     }
 
-    CompletableFuture<PutResponse> put(
-            PutRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
+    CompletableFuture<PutResponse> put(PutRequest request, Sender sender, SpooledReply spooled) {
         Request.Put put = KvRequests.of(request);
-        return routes.write(put, hasGivenUp)
+        return routes.write(put, sender)
                 .thenCompose(
                         result -> {
                             Result.Stored stored =
@@ -138,9 +137,9 @@ final class KvCalls {
     }
 
     CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
+            DeleteRangeRequest request, Sender sender, SpooledReply spooled) {
         Request.Delete delete = KvRequests.of(request);
-        return routes.write(delete, hasGivenUp)
+        return routes.write(delete, sender)
                 .thenCompose(
                         result -> {
                             Result.Deleted deleted =
@@ -156,8 +155,7 @@ final class KvCalls {
                         });
     }
 
-    CompletableFuture<TxnResponse> txn(
-            TxnRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
+    CompletableFuture<TxnResponse> txn(TxnRequest request, Sender sender, SpooledReply spooled) {
         Request.Txn txn = KvRequests.of(request, operationsMax);
         Function<Result, CompletableFuture<TxnResponse>> respond =
                 result -> {
@@ -165,7 +163,7 @@ final class KvCalls {
                     return respond(spooled, responses -> responses.of(txn, branch));
                 };
         if (!KvRequests.isReadOnly(request)) {
-            return routes.write(txn, hasGivenUp)
+            return routes.write(txn, sender)
                     .thenCompose(
                             result ->
                                     isFinished(result)
@@ -192,9 +190,8 @@ final class KvCalls {
         return !(result instanceof Result.Deleted deleted) || deleted.isFinished();
     }
 
-    CompletableFuture<CompactionResponse> compact(
-            CompactionRequest request, BooleanSupplier hasGivenUp) {
-        return routes.write(new Request.Compact(request.getRevision()), hasGivenUp)
+    CompletableFuture<CompactionResponse> compact(CompactionRequest request, Sender sender) {
+        return routes.write(new Request.Compact(request.getRevision()), sender)
                 .thenCompose(
                         result -> {
                             long revision =

@@ -135,7 +135,7 @@ final class LargeRevisions {
                 piece.events.addTo(response, response::addAllEvents);
                 piece.memory.close();
                 watcher.hasRecentEvents = true;
-                watcher.stream.send(response.build(), piece.memory.spooled());
+                watcher.stream.send(watcher, response.build(), piece.memory.spooled());
             }
         }
 

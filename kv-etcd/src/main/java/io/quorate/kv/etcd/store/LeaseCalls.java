@@ -2,6 +2,8 @@ package io.quorate.kv.etcd.store;
 
 import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
+import io.quorate.kv.etcd.program.KeySpan;
+import io.quorate.kv.etcd.program.Place;
 import io.quorate.kv.etcd.program.Request;
 import io.quorate.kv.etcd.program.Result;
 import io.quorate.kv.etcd.v3.LeaseGrantRequest;
@@ -16,8 +18,8 @@ import io.quorate.kv.etcd.v3.LeaseTimeToLiveRequest;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveResponse;
 import io.quorate.kv.protocol.BufferLimit;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /** The calls of etcd's Lease service. */
 final class LeaseCalls {
@@ -32,9 +34,8 @@ final class LeaseCalls {
         this.revisions = revisions;
     }
 
-    CompletableFuture<LeaseGrantResponse> grant(
-            LeaseGrantRequest request, BooleanSupplier hasGivenUp) {
-        return routes.write(new Request.Grant(request.getID(), request.getTTL()), hasGivenUp)
+    CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request, Sender sender) {
+        return routes.write(new Request.Grant(request.getID(), request.getTTL()), sender)
                 .thenApply(result -> Errors.unlessRefused(result, Result.Lease.class))
                 .thenApply(
                         lease ->
@@ -45,15 +46,9 @@ final class LeaseCalls {
                                         .build());
     }
 
-    CompletableFuture<LeaseRevokeResponse> revoke(
-            LeaseRevokeRequest request, BooleanSupplier hasGivenUp) {
-        return routes.write(new Request.Revoke(request.getID()), hasGivenUp)
-                .thenCompose(
-                        result ->
-                                Errors.unlessRefused(result, Result.Done.class).isFinished()
-                                        ? CompletableFuture.completedFuture(result)
-                                        : routes.awaitDeletion())
-                .thenApply(result -> Errors.unlessRefused(result, Result.Done.class).revision())
+    CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request, Sender sender) {
+        return routes.write(new Request.Revoke(request.getID()), sender)
+                .thenCompose(result -> finishRevocation(result, sender))
                 .thenApply(
                         revision ->
                                 LeaseRevokeResponse.newBuilder()
@@ -61,9 +56,64 @@ final class LeaseCalls {
                                         .build());
     }
 
+    /** Completes with the store's revision once all keys are deleted. */
+    private CompletableFuture<Long> finishRevocation(Result result, Sender sender) {
+        if (!(result instanceof Result.Revoked revoked)) {
+            Result.Done done = Errors.unlessRefused(result, Result.Done.class);
+            if (done.isFinished()) {
+                return CompletableFuture.completedFuture(done.revision());
+            }
+            sender.onRevoked(OptionalLong.empty());
+            return awaitDeletion();
+        }
+        if (revoked.isFinished()) {
+            sender.onRevoked(OptionalLong.of(revoked.keys()));
+            return CompletableFuture.completedFuture(revoked.revision());
+        }
+        return awaitDeletion()
+                .thenCompose(
+                        revision ->
+                                countEvents(Place.after(revoked.revision()), 0)
+                                        .handle(
+                                                (keys, failure) -> {
+                                                    sender.onRevoked(
+                                                            failure == null
+                                                                    ? OptionalLong.of(keys)
+                                                                    : OptionalLong.empty());
+                                                    return revision;
+                                                }));
+    }
+
+    private CompletableFuture<Long> awaitDeletion() {
+        return routes.awaitDeletion()
+                .thenApply(result -> Errors.unlessRefused(result, Result.Done.class).revision());
+    }
+
+    /** Adds the number of events from a place to the end of its revision. */
+    private CompletableFuture<Long> countEvents(Place from, long before) {
+        return routes.read(new Request.Events(KeySpan.ALL, from, false), false)
+                .thenCompose(
+                        result -> {
+                            Result.Events page = Errors.unlessRefused(result, Result.Events.class);
+
+                            long count =
+                                    before
+                                            + page.changes().stream()
+                                                    .filter(
+                                                            change ->
+                                                                    change.entry().modRevision()
+                                                                            == from.revision())
+                                                    .count();
+                            return page.next().revision() == from.revision()
+                                            && page.next().number() > from.number()
+                                    ? countEvents(page.next(), count)
+                                    : CompletableFuture.completedFuture(count);
+                        });
+    }
+
     CompletableFuture<LeaseKeepAliveResponse> keepAlive(
-            LeaseKeepAliveRequest request, BooleanSupplier hasGivenUp) {
-        return routes.renew(new Request.Renew(request.getID()), hasGivenUp)
+            LeaseKeepAliveRequest request, Sender sender) {
+        return routes.renew(new Request.Renew(request.getID()), sender)
                 .thenApply(
                         result ->
                                 LeaseKeepAliveResponse.newBuilder()
@@ -83,7 +133,7 @@ final class LeaseCalls {
     }
 
     CompletableFuture<LeaseTimeToLiveResponse> timeToLive(
-            LeaseTimeToLiveRequest request, SpooledReply spooled) {
+            LeaseTimeToLiveRequest request, Sender sender, SpooledReply spooled) {
         Optional<Bytes> firstKey = request.getKeys() ? Optional.of(Bytes.EMPTY) : Optional.empty();
         return ReplyMemory.build(
                 buffers,
@@ -92,13 +142,14 @@ final class LeaseCalls {
                         inspect(
                                 request.getID(),
                                 firstKey,
+                                sender,
                                 new ReplyItems<>(
                                         memory, LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER)));
     }
 
     private CompletableFuture<LeaseTimeToLiveResponse> inspect(
-            long id, Optional<Bytes> firstKey, ReplyItems<ByteString> keys) {
-        return routes.read(new Request.Inspect(id, firstKey), firstKey.isEmpty())
+            long id, Optional<Bytes> firstKey, Sender sender, ReplyItems<ByteString> keys) {
+        return routes.readLeases(new Request.Inspect(id, firstKey), firstKey.isEmpty(), sender)
                 .thenApply(LeaseCalls::leaseIn)
                 .thenCompose(
                         found -> {
@@ -107,7 +158,11 @@ final class LeaseCalls {
                                     .thenCompose(
                                             added ->
                                                     lease.nextKey().isPresent()
-                                                            ? inspect(id, lease.nextKey(), keys)
+                                                            ? inspect(
+                                                                    id,
+                                                                    lease.nextKey(),
+                                                                    sender,
+                                                                    keys)
                                                             : CompletableFuture.completedFuture(
                                                                     timeToLive(
                                                                             id,
@@ -131,31 +186,40 @@ final class LeaseCalls {
         return response.build();
     }
 
-    CompletableFuture<LeaseLeasesResponse> list(SpooledReply spooled) {
+    CompletableFuture<LeaseLeasesResponse> list(Sender sender, SpooledReply spooled) {
         return ReplyMemory.build(
                 buffers,
                 spooled,
                 memory ->
-                        list(0, new ReplyItems<>(memory, LeaseLeasesResponse.LEASES_FIELD_NUMBER)));
+                        list(
+                                0,
+                                sender,
+                                new ReplyItems<>(memory, LeaseLeasesResponse.LEASES_FIELD_NUMBER)));
     }
 
     private CompletableFuture<LeaseLeasesResponse> list(
-            long first, ReplyItems<LeaseStatus> leases) {
-        return routes.read(new Request.ListLeases(first), false)
+            long first, Sender sender, ReplyItems<LeaseStatus> leases) {
+        return routes.readLeases(new Request.ListLeases(first), false, sender)
                 .thenCompose(
                         result -> {
-                            Result.LeaseIds page =
-                                    Errors.unlessRefused(result, Result.LeaseIds.class);
-                            long next =
-                                    page.hasMore() ? page.ids().get(page.ids().size() - 1) + 1 : 0;
+                            Result.OwnLeaseIds page = pageIn(result);
                             return leases.add(page.ids().stream().map(LeaseCalls::status).toList())
                                     .thenCompose(
                                             added ->
-                                                    next != 0
-                                                            ? list(next, leases)
+                                                    page.next() != 0
+                                                            ? list(page.next(), sender, leases)
                                                             : CompletableFuture.completedFuture(
                                                                     listOf(leases)));
                         });
+    }
+
+    private static Result.OwnLeaseIds pageIn(Result result) {
+        if (result instanceof Result.OwnLeaseIds own) {
+            return own;
+        }
+        Result.LeaseIds all = Errors.unlessRefused(result, Result.LeaseIds.class);
+        return new Result.OwnLeaseIds(
+                all.ids(), all.hasMore() ? all.ids().get(all.ids().size() - 1) + 1 : 0);
     }
 
     private LeaseLeasesResponse listOf(ReplyItems<LeaseStatus> leases) {

@@ -3,13 +3,16 @@ package io.quorate.kv.etcd.store;
 import io.quorate.kv.etcd.v3.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /** The queue of responses that one watch stream has not sent to its client yet. */
 final class Outbox {
 
     private static final int OVERHEAD_BYTES = 64;
 
-    private record Queued(WatchResponse response, SpooledReply spooled) {}
+    /** The watcher is null unless the response needs the right to its keys. */
+    private record Queued(
+            WatchResponse response, SpooledReply spooled, @Nullable Watcher watcher) {}
 
     private final WatchSink sink;
     private final WatchMemory memory;
@@ -37,14 +40,14 @@ final class Outbox {
 
     /** Sends a response, or queues it. This method ignores the memory limit. */
     void add(WatchResponse response) {
-        add(response, SpooledReply.NONE);
+        add(response, SpooledReply.NONE, null);
     }
 
-    void add(WatchResponse response, SpooledReply spooled) {
+    void add(WatchResponse response, SpooledReply spooled, @Nullable Watcher watcher) {
         if (isIdle()) {
-            sink.send(response, spooled);
+            send(response, spooled, watcher);
         } else {
-            queue.add(new Queued(response, spooled));
+            queue.add(new Queued(response, spooled, watcher));
             count(OVERHEAD_BYTES + (long) response.getSerializedSize());
             flush();
         }
@@ -54,7 +57,21 @@ final class Outbox {
         while (!queue.isEmpty() && sink.isReady()) {
             Queued first = queue.removeFirst();
             count(-OVERHEAD_BYTES - (long) first.response().getSerializedSize());
-            sink.send(first.response(), first.spooled());
+            send(first.response(), first.spooled(), first.watcher());
+        }
+    }
+
+    /** The right is checked last, since it may have been lost while the response was queued. */
+    private void send(WatchResponse response, SpooledReply spooled, @Nullable Watcher watcher) {
+        if (watcher == null || (!watcher.isDenied && sink.mayRead(watcher.span))) {
+            sink.send(response, spooled);
+            return;
+        }
+        spooled.close();
+        if (!watcher.isDenied) {
+            watcher.isDenied = true;
+            sink.onDenied(watcher.span);
+            sink.send(watcher.stream.denial(watcher));
         }
     }
 

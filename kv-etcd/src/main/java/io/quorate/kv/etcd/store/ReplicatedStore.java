@@ -31,7 +31,7 @@ import io.quorate.kv.protocol.KvNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +55,8 @@ final class ReplicatedStore implements EtcdStore {
     private final Runnable stopListening;
     private final AtomicBoolean isWarm = new AtomicBoolean();
     private CompletableFuture<?> compaction = CompletableFuture.completedFuture(null);
+    private final AtomicLong leaders = new AtomicLong();
+    private long ledEpoch;
     private volatile boolean isClosed;
 
     ReplicatedStore(KvNode node, BufferLimit buffers, StoreSettings settings, StoreLoops loops) {
@@ -95,7 +97,12 @@ final class ReplicatedStore implements EtcdStore {
             return;
         }
         scheduleTick();
-        revisions.observeEpoch(node.epoch());
+        long epoch = node.epoch();
+        revisions.observeEpoch(epoch);
+        if (epoch != ledEpoch && hasLeader()) {
+            ledEpoch = epoch;
+            leaders.incrementAndGet();
+        }
         long due =
                 retention.due(loops.scans().nanoTime(), revisions.known(), revisions.compacted());
         if (due > 0 && compaction.isDone() && hasLeader()) {
@@ -139,56 +146,55 @@ final class ReplicatedStore implements EtcdStore {
 
     @Override
     public CompletableFuture<PutResponse> put(
-            PutRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
-        return checked(request, valid -> keys.put(valid, hasGivenUp, spooled));
+            PutRequest request, Sender sender, SpooledReply spooled) {
+        return checked(request, valid -> keys.put(valid, sender, spooled));
     }
 
     @Override
     public CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
-        return checked(request, valid -> keys.deleteRange(valid, hasGivenUp, spooled));
+            DeleteRangeRequest request, Sender sender, SpooledReply spooled) {
+        return checked(request, valid -> keys.deleteRange(valid, sender, spooled));
     }
 
     @Override
     public CompletableFuture<TxnResponse> txn(
-            TxnRequest request, BooleanSupplier hasGivenUp, SpooledReply spooled) {
-        return checked(request, valid -> keys.txn(valid, hasGivenUp, spooled));
+            TxnRequest request, Sender sender, SpooledReply spooled) {
+        return checked(request, valid -> keys.txn(valid, sender, spooled));
     }
 
     @Override
-    public CompletableFuture<CompactionResponse> compact(
-            CompactionRequest request, BooleanSupplier hasGivenUp) {
-        return keys.compact(request, hasGivenUp);
+    public CompletableFuture<CompactionResponse> compact(CompactionRequest request, Sender sender) {
+        return keys.compact(request, sender);
     }
 
     @Override
     public CompletableFuture<LeaseGrantResponse> leaseGrant(
-            LeaseGrantRequest request, BooleanSupplier hasGivenUp) {
-        return leases.grant(request, hasGivenUp);
+            LeaseGrantRequest request, Sender sender) {
+        return leases.grant(request, sender);
     }
 
     @Override
     public CompletableFuture<LeaseRevokeResponse> leaseRevoke(
-            LeaseRevokeRequest request, BooleanSupplier hasGivenUp) {
-        return leases.revoke(request, hasGivenUp);
+            LeaseRevokeRequest request, Sender sender) {
+        return leases.revoke(request, sender);
     }
 
     @Override
     public CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
-            LeaseKeepAliveRequest request, BooleanSupplier hasGivenUp) {
-        return leases.keepAlive(request, hasGivenUp);
+            LeaseKeepAliveRequest request, Sender sender) {
+        return leases.keepAlive(request, sender);
     }
 
     @Override
     public CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
-            LeaseTimeToLiveRequest request, SpooledReply spooled) {
-        return leases.timeToLive(request, spooled);
+            LeaseTimeToLiveRequest request, Sender sender, SpooledReply spooled) {
+        return leases.timeToLive(request, sender, spooled);
     }
 
     @Override
     public CompletableFuture<LeaseLeasesResponse> leaseLeases(
-            LeaseLeasesRequest request, SpooledReply spooled) {
-        return leases.list(spooled);
+            LeaseLeasesRequest request, Sender sender, SpooledReply spooled) {
+        return leases.list(sender, spooled);
     }
 
     @Override
@@ -223,7 +229,8 @@ final class ReplicatedStore implements EtcdStore {
                 watches.streamCount(),
                 watches.watchCount(),
                 watches.slowCount(),
-                state.isImporting());
+                state.isImporting(),
+                leaders.get());
     }
 
     @Override

@@ -12,4 +12,7 @@ interface RequestBatch {
 
     /** See {@link BatchedWrite#isAbandoned}. */
     boolean isAbandoned();
+
+    /** See {@link BatchedWrite#onWritten}. */
+    void onWritten(long version);
 }

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,13 +50,13 @@ final class RequestBatcher {
 
     private final class Job {
         final Bytes request;
-        final BooleanSupplier hasGivenUp;
+        final Sender sender;
         final CompletableFuture<Result> result = new CompletableFuture<>();
         boolean goesAlone;
 
-        Job(Bytes request, BooleanSupplier hasGivenUp) {
+        Job(Bytes request, Sender sender) {
             this.request = request;
-            this.hasGivenUp = hasGivenUp;
+            this.sender = sender;
         }
 
         long heapBytes() {
@@ -94,7 +93,7 @@ final class RequestBatcher {
             List<Job> all = inFlight;
             inFlight = new ArrayList<>(all.size());
             for (Job job : all) {
-                if (job.hasGivenUp.getAsBoolean()) {
+                if (job.sender.hasGivenUp()) {
                     job.fail(Errors.timedOut());
                 } else {
                     inFlight.add(job);
@@ -105,7 +104,14 @@ final class RequestBatcher {
 
         @Override
         public boolean isAbandoned() {
-            return inFlight.stream().allMatch(job -> job.hasGivenUp.getAsBoolean());
+            return inFlight.stream().allMatch(job -> job.sender.hasGivenUp());
+        }
+
+        @Override
+        public void onWritten(long version) {
+            for (Job job : inFlight) {
+                job.sender.onWritten(version);
+            }
         }
     }
 
@@ -148,8 +154,8 @@ final class RequestBatcher {
     }
 
     /** Like {@link #offer(Request)}, for a write that is dropped if its client gives up in time. */
-    CompletableFuture<Result> offer(Request request, BooleanSupplier hasGivenUp) {
-        Job job = new Job(request.encode(), hasGivenUp);
+    CompletableFuture<Result> offer(Request request, Sender sender) {
+        Job job = new Job(request.encode(), sender);
         return memory.tryAdd(job.heapBytes())
                 ? enqueue(job)
                 : CompletableFuture.failedFuture(EtcdException.tooManyRequests());

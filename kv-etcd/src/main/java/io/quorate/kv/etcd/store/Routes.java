@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -111,6 +110,11 @@ final class Routes {
         public boolean isAbandoned() {
             return requests.isAbandoned();
         }
+
+        @Override
+        public void onWritten(long version) {
+            requests.onWritten(version);
+        }
     }
 
     private static ProgramCall call(Bytes kind, RequestBatch requests) {
@@ -165,8 +169,23 @@ final class Routes {
         callLoop.execute(calls::prepareWrites);
     }
 
-    CompletableFuture<Result> write(Request request, BooleanSupplier hasGivenUp) {
-        return writes.offer(request, hasGivenUp);
+    CompletableFuture<Result> write(Request request, Sender sender) {
+        return offer(writes, request, sender);
+    }
+
+    private static CompletableFuture<Result> offer(
+            RequestBatcher batcher, Request request, Sender sender) {
+        Request sent = sender.restrict(request);
+        CompletableFuture<Result> result = batcher.offer(sent, sender);
+        if (!(sent instanceof Request.Restricted)) {
+            return result;
+        }
+        return result.whenComplete(
+                (outcome, failure) -> {
+                    if (outcome == Result.Refusal.DENIED) {
+                        sender.onDenied();
+                    }
+                });
     }
 
     /**
@@ -174,14 +193,23 @@ final class Routes {
      * until then.
      */
     CompletableFuture<Result> awaitDeletion() {
-        return writes.submit(new Request.AwaitDeletion());
+        return writes.submit(new Request.AwaitDeletion())
+                .exceptionally(
+                        failure -> {
+                            throw EtcdException.of(failure).withUnknownOutcome();
+                        });
     }
 
     /**
      * Renews a lease. Renewals have their own batcher, since a long deletion holds up other writes.
      */
-    CompletableFuture<Result> renew(Request.Renew request, BooleanSupplier hasGivenUp) {
-        return renewals.offer(request, hasGivenUp);
+    CompletableFuture<Result> renew(Request.Renew request, Sender sender) {
+        return offer(renewals, request, sender);
+    }
+
+    /** A linearizable read of leases. */
+    CompletableFuture<Result> readLeases(Request.OfLeases request, boolean isShort, Sender sender) {
+        return offer(isShort ? gets : scans, request, sender);
     }
 
     /** A linearizable read. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -20,6 +21,11 @@ final class ServedStream {
 
     /** The watch id of a response that belongs to no single watch. */
     private static final long NO_WATCH = -1;
+
+    /** Clients compare this text, to decide whether to log in again. */
+    private static final String DENIED =
+            "rpc error: code = PermissionDenied desc = "
+                    + EtcdException.permissionDenied().getMessage();
 
     private final WatchSink sink;
     private final Outbox outbox;
@@ -80,7 +86,11 @@ final class ServedStream {
         }
         long id = request.getWatchId() == 0 ? nextId : request.getWatchId();
         Watcher watcher = new Watcher(this, id, span, request);
-        if (!span.contains(key)) {
+        Optional.ofNullable(watchers.get(id)).filter(old -> old.isDenied).ifPresent(this::remove);
+        if (!sink.mayRead(span)) {
+            sink.onDenied(span);
+            refuse(DENIED);
+        } else if (!span.contains(key)) {
             refuse("mvcc: watcher range is empty");
         } else if (watchers.containsKey(id) || id == NO_WATCH) {
             refuse("mvcc: duplicate watch ID provided on the WatchStream");
@@ -139,6 +149,21 @@ final class ServedStream {
                         .build());
     }
 
+    /** Cancels the watches whose keys the client may no longer read, also the idle ones. */
+    void cancelDenied() {
+        for (Watcher watcher :
+                watchers.values().stream()
+                        .filter(each -> each.isDenied || !sink.mayRead(each.span))
+                        .toList()) {
+            remove(watcher);
+            send(watcher, denial(watcher), SpooledReply.NONE);
+        }
+    }
+
+    WatchResponse denial(Watcher watcher) {
+        return response(watcher.id).setCanceled(true).setCancelReason(DENIED).build();
+    }
+
     private void remove(Watcher watcher) {
         watchers.remove(watcher.id);
         parked.remove(watcher);
@@ -170,10 +195,12 @@ final class ServedStream {
             }
             watcher.hasRecentEvents = true;
             for (WatchResponse response : chunk.responses()) {
-                outbox.add(
+                send(
+                        watcher,
                         watcher.id == 0
                                 ? response
-                                : response.toBuilder().setWatchId(watcher.id).build());
+                                : response.toBuilder().setWatchId(watcher.id).build(),
+                        SpooledReply.NONE);
             }
         }
         return 0;
@@ -183,8 +210,8 @@ final class ServedStream {
         return sink.openReply();
     }
 
-    void send(WatchResponse response, SpooledReply spooled) {
-        outbox.add(response, spooled);
+    void send(Watcher watcher, WatchResponse response, SpooledReply spooled) {
+        outbox.add(response, spooled, watcher);
     }
 
     void park(Watcher watcher) {
@@ -229,7 +256,7 @@ final class ServedStream {
                     && !watcher.hasRecentEvents
                     && isCurrent
                     && outbox.hasRoomFor(0)) {
-                outbox.add(progress(watcher.id, fed));
+                send(watcher, progress(watcher.id, fed), SpooledReply.NONE);
             }
             watcher.hasRecentEvents = false;
         }

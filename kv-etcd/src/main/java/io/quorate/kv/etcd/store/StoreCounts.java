@@ -9,6 +9,7 @@ package io.quorate.kv.etcd.store;
  * @param watches the watches at this node
  * @param slowWatches the watches that are catching up on older events from the store
  * @param isImporting whether an import has begun and not finished, so that requests are refused
+ * @param leaders the epochs in which this node has known a leader since its start
  */
 public record StoreCounts(
         long revision,
@@ -19,4 +20,5 @@ public record StoreCounts(
         int watchStreams,
         int watches,
         int slowWatches,
-        boolean isImporting) {}
+        boolean isImporting,
+        long leaders) {}

@@ -1,5 +1,6 @@
 package io.quorate.kv.etcd.store;
 
+import io.quorate.kv.etcd.program.KeySpan;
 import io.quorate.kv.etcd.v3.WatchResponse;
 
 /**
@@ -15,6 +16,14 @@ public interface WatchSink {
     boolean isReady();
 
     void send(WatchResponse response);
+
+    /** Whether the client may read these keys now. It is asked before each response. */
+    default boolean mayRead(KeySpan span) {
+        return true;
+    }
+
+    /** A watch was refused or cancelled, since the client may not read its keys. */
+    default void onDenied(KeySpan span) {}
 
     /** Begins a response that may be too large for the memory. */
     default SpooledReply openReply() {

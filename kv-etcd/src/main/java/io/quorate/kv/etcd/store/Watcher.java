@@ -63,6 +63,9 @@ final class Watcher {
 
     boolean hasRecentEvents;
 
+    /** Whether its client was told that it has lost the right to it. Nothing may follow that. */
+    boolean isDenied;
+
     Watcher(ServedStream stream, long id, KeySpan span, WatchCreateRequest request) {
         this.stream = stream;
         this.id = id;

@@ -216,6 +216,9 @@ final class Watches implements TableListener {
         if (ticks++ % TICKS_PER_REFRESH == 0 || (!isStarted && memory.streams() > 0)) {
             refresh();
         }
+        if (ticks % TICKS_PER_REFRESH == 0) {
+            streams.forEach(ServedStream::cancelDenied);
+        }
         feed.retryBlockedStreams();
         workIfStarted();
         if (loop.nanoTime() - notifiedNanos >= progressNanos) {

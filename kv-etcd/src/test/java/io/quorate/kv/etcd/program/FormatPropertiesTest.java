@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvException;
+import io.quorate.kv.program.KeyRanges;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -93,6 +94,12 @@ class FormatPropertiesTest {
     }
 
     private static Object anyRecord(Class<?> type, Random random, int listDepth) {
+        if (type == Request.Restricted.class) {
+            return new Request.Restricted(
+                    Bytes.utf8("user"),
+                    KeyRanges.ofPrefix(any(Bytes.class, random)),
+                    any(Request.Revoke.class, random));
+        }
         RecordComponent[] components = type.getRecordComponents();
         Object[] values =
                 Arrays.stream(components)

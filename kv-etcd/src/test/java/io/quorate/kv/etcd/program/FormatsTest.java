@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.program.Programs;
 import io.quorate.testkit.kv.ProgramDriver;
 import java.io.IOException;
@@ -114,7 +115,7 @@ class FormatsTest {
         assertThat(Arrays.toString(Result.Refusal.values()))
                 .isEqualTo(
                         "[COMPACTED, FUTURE_REVISION, KEY_NOT_FOUND, LEASE_NOT_FOUND, LEASE_EXISTS,"
-                                + " LEASE_TOO_LONG, IMPORTING, NOT_EMPTY, IMPORT_REPLACED, BEHIND]");
+                                + " LEASE_TOO_LONG, IMPORTING, NOT_EMPTY, IMPORT_REPLACED, BEHIND, DENIED]");
     }
 
     /** Where a run stops decides which requests get which revisions. */
@@ -155,6 +156,15 @@ class FormatsTest {
                         .hasMessageContaining("cannot read this call");
             }
         }
+    }
+
+    @Test
+    void version1RefusesARestrictedRequest() {
+        Request restricted =
+                new Request.Restricted(A, KeyRanges.ofPrefix(B), new Request.Grant(1, 60));
+        assertThat(Request.decodeAll(restricted.encode())).containsExactly(restricted);
+        assertThatThrownBy(() -> call(EtcdProgram.WRITE, restricted.encode()))
+                .hasMessageContaining("cannot read this call");
     }
 
     @Test

@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Writes whose clients give up while the node has no leader. */
@@ -59,7 +58,7 @@ class AbandonedWritesTest {
     @Test
     void everyKindOfWriteIsDroppedAlsoBeforeTheFirstSession() {
         loseLeader();
-        BooleanSupplier gone = hasGivenUp::get;
+        Sender gone = hasGivenUp::get;
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         txn.addSuccessBuilder().setRequestPut(putOf("k", "v"));
         List<CompletableFuture<?>> writes =

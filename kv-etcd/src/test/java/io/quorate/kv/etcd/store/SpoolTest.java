@@ -194,7 +194,11 @@ class SpoolTest {
         LeaseTimeToLiveRequest request =
                 LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(true).build();
 
-        assertThat(call(spooled -> node.store.leaseTimeToLive(request, spooled)).getKeysList())
+        assertThat(
+                        call(spooled ->
+                                        node.store.leaseTimeToLive(
+                                                request, EtcdStore.PATIENT, spooled))
+                                .getKeysList())
                 .hasSize(20_000);
     }
 

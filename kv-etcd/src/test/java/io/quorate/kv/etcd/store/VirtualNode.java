@@ -268,7 +268,10 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
         try {
             Bytes reply = driver.call(callOf(write.getProgramCall().getArgumentsList()));
             afterCall.run();
-            return WriteReply.newBuilder().setReply(Messages.proto(reply)).build();
+            return WriteReply.newBuilder()
+                    .setVersion(driver.store().version())
+                    .setReply(Messages.proto(reply))
+                    .build();
         } catch (KvException e) {
             throw KvFailure.answer(e.error().code(), e.error().message(), false);
         }

@@ -19,4 +19,7 @@ public interface BatchedWrite {
 
     /** Whether no request is left for which a client waits. */
     boolean isAbandoned();
+
+    /** Takes the version at which the call has run, before its reply is passed on. */
+    default void onWritten(long version) {}
 }

@@ -170,6 +170,7 @@ public final class ProgramCalls {
                 .thenApply(
                         reply -> {
                             renewedNanos = loop.nanoTime();
+                            write.onWritten(reply.getVersion());
                             return reply.getReply();
                         });
     }

@@ -6,6 +6,7 @@ import static io.quorate.races.Schedules.explore;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.store.Sender;
 import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.etcd.v3.LeaseKeepAliveRequest;
 import io.quorate.kv.etcd.v3.LeaseKeepAliveResponse;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 
 class LongCallRaceTest {
 
@@ -45,6 +45,7 @@ class LongCallRaceTest {
                     WaitingCall call =
                             new WaitingCall(
                                     client,
+                                    guard(client),
                                     calls,
                                     request -> {
                                         waits.add(new CompletableFuture<>());
@@ -72,7 +73,7 @@ class LongCallRaceTest {
                     LongCalls calls = calls();
                     Client client = new Client();
                     CompletableFuture<Message> lock = new CompletableFuture<>();
-                    new WaitingCall(client, calls, request -> lock)
+                    new WaitingCall(client, guard(client), calls, request -> lock)
                             .onRequest(WatchRequest.getDefaultInstance());
                     concurrently(
                             () -> lock.complete(WatchResponse.getDefaultInstance()),
@@ -96,13 +97,14 @@ class LongCallRaceTest {
                     CallListener call =
                             KeepAliveCall.open(
                                     client,
+                                    guard(client),
                                     calls(),
                                     new StubEtcdStore() {
                                         @Override
                                         public CompletableFuture<LeaseKeepAliveResponse>
                                                 leaseKeepAlive(
                                                         LeaseKeepAliveRequest request,
-                                                        BooleanSupplier hasGivenUp) {
+                                                        Sender sender) {
                                             return store.later(
                                                     LeaseKeepAliveResponse::getDefaultInstance);
                                         }
@@ -131,12 +133,21 @@ class LongCallRaceTest {
                     Client client = new Client();
 
                     CallListener call =
-                            WatchCall.open(client, calls(), new IdleWatchStream().store(), null);
+                            WatchCall.open(
+                                    client,
+                                    guard(client),
+                                    calls(),
+                                    new IdleWatchStream().store(),
+                                    null);
                     concurrently(
                             () -> call.onRequest(WatchRequest.getDefaultInstance()),
                             () -> client.becomeReady(call));
                     check(client.credit.get() == 1, "one more request is read");
                 });
+    }
+
+    private static CallGuard guard(Call call) {
+        return new CallGuard(call, "Test", calls().access());
     }
 
     private static LongCalls calls() {

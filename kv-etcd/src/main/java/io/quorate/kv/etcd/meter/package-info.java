@@ -1,0 +1,5 @@
+/** What the node's meters learn of etcd's API, and the metrics under etcd's own names. */
+@NullMarked
+package io.quorate.kv.etcd.meter;
+
+import org.jspecify.annotations.NullMarked;
