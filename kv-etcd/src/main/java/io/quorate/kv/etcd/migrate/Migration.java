@@ -13,6 +13,7 @@ import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.MigrationTarget;
 import io.quorate.kv.migration.UnfinishedCopy;
+import io.quorate.kv.protocol.KvTls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,9 @@ final class Migration {
         if (options.hasCredentials()) {
             target.onProtectedSource();
         }
+        target.addUsers(
+                new SourceRights(source, options.tls().flatMap(KvTls::certificate).isPresent())
+                        .read());
         target.begin(UnfinishedCopy.of("etcd", "the copy of etcd at " + options.address()));
         if (!isEmpty) {
             hasCleared = true;

@@ -118,12 +118,7 @@ final class SourceClient implements AutoCloseable {
 
     RangeResponse range(RangeRequest request) throws InterruptedException {
         RangeResponse response =
-                callAll(
-                                "KV/Range",
-                                List.of(request),
-                                RangeResponse.getDefaultInstance(),
-                                RangeResponse.class)
-                        .get(0);
+                call("KV/Range", request, RangeResponse.getDefaultInstance(), RangeResponse.class);
         requireSameCluster(response.getHeader());
         if (latest != null && response.getHeader().getRevision() < latest.getRevision()) {
             throw replaced("its revision has gone back");
@@ -146,12 +141,11 @@ final class SourceClient implements AutoCloseable {
     }
 
     List<Long> leases() throws InterruptedException {
-        return callAll(
+        return call(
                         "Lease/LeaseLeases",
-                        List.of(LeaseLeasesRequest.getDefaultInstance()),
+                        LeaseLeasesRequest.getDefaultInstance(),
                         LeaseLeasesResponse.getDefaultInstance(),
                         LeaseLeasesResponse.class)
-                .get(0)
                 .getLeasesList()
                 .stream()
                 .map(LeaseStatus::getID)
@@ -170,6 +164,11 @@ final class SourceClient implements AutoCloseable {
                         LeaseTimeToLiveResponse.class);
         replies.forEach(reply -> requireSameCluster(reply.getHeader()));
         return replies;
+    }
+
+    <A extends Message> A call(String name, Message request, A reply, Class<A> type)
+            throws InterruptedException {
+        return callAll(name, List.of(request), reply, type).get(0);
     }
 
     private <A extends Message> List<A> callAll(
