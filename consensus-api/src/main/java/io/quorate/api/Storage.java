@@ -2,6 +2,7 @@ package io.quorate.api;
 
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 
 /**
  * The storage of a node: a log and snapshots for each of its groups.
@@ -72,6 +73,12 @@ public interface Storage extends AutoCloseable {
     default long spareBytes() {
         return Long.MAX_VALUE;
     }
+
+    /**
+     * Reports from now on how many nanoseconds each write and sync of the log takes, on the thread
+     * that does it. Replaces an earlier listener. Internal.
+     */
+    default void timeSyncs(LongConsumer listener) {}
 
     /** Whether this storage supports {@link #rename}. */
     default boolean isRenamable() {

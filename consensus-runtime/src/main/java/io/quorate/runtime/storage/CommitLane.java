@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,7 @@ final class CommitLane {
     private final Queue<GroupLog> advanced = new ConcurrentLinkedQueue<>();
 
     private volatile long batches;
+    private volatile LongConsumer syncListener = nanos -> {};
 
     /**
      * @param isCopy whether {@link Relocation} is moving the record out of an older segment, where
@@ -232,12 +234,24 @@ final class CommitLane {
             writer.add(next.log, next.lsn, next.record);
         }
         long offset = writer.batchOffset() + WalFormat.BATCH_HEADER;
-        long written = writer.commit();
+        long written = commit();
         batches = writer.lastBatch();
         long end = committed(batch, offset);
         Invariant.check(
                 end == written, "records are indexed up to byte %d, and end at %d", end, written);
         return true;
+    }
+
+    /** See {@link io.quorate.api.Storage#timeSyncs}. */
+    void timeSyncs(LongConsumer listener) {
+        syncListener = listener;
+    }
+
+    private long commit() throws IOException {
+        long startNanos = System.nanoTime();
+        long written = writer.commit();
+        syncListener.accept(System.nanoTime() - startNanos);
+        return written;
     }
 
     private synchronized @Nullable Waiting poll() {

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 
 /**
  * A write-ahead log for all groups of a node, and their snapshots, on a {@link Disk}.
@@ -284,6 +285,11 @@ public final class WalStorage implements Storage {
     @Override
     public long spareBytes() {
         return disk.spareBytes();
+    }
+
+    @Override
+    public void timeSyncs(LongConsumer listener) {
+        lane.timeSyncs(listener);
     }
 
     @Override

@@ -149,7 +149,12 @@ final class StateWriter {
      *
      * @param outcomes receives one outcome for each command that was taken
      */
-    void applyStep(Iterator<PositionedCommand> commands, long stepBytes, List<KvOutcome> outcomes) {
+    void applyStep(
+            Iterator<PositionedCommand> commands,
+            long stepBytes,
+            List<KvOutcome> outcomes,
+            ApplyObserver observer) {
+        observer.onBegin();
         isInSync = false;
         Changes changes = new Changes(store, families, history);
         while (commands.hasNext() && changes.heldBytes() < stepBytes) {
@@ -159,7 +164,9 @@ final class StateWriter {
                 hasStateFamily = true;
                 changes.createFamily(Layout.FAMILY);
             }
-            outcomes.add(apply(command, changes));
+            KvOutcome outcome = apply(command, changes);
+            outcomes.add(outcome);
+            observer.onApplied(command.position(), command.command().action(), outcome);
         }
         sessions.finishBatch(changes);
         history.finish(sessions.nowMillis(), !programs.used().isEmpty(), changes);
@@ -169,6 +176,7 @@ final class StateWriter {
         isInSync = true;
         publishStatistics();
         publishedOffset = timeOffset;
+        observer.onStored();
     }
 
     private KvOutcome apply(PositionedCommand positioned, Changes changes) {

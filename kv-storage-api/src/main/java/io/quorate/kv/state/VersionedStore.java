@@ -71,6 +71,7 @@ public final class VersionedStore {
     private final Queries queries;
     private final ProgramState programs;
     private volatile DeferredSize deferredSize = DeferredSize.NONE;
+    private volatile ApplyObserver observer = ApplyObserver.NONE;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     /**
@@ -155,7 +156,7 @@ public final class VersionedStore {
         List<KvOutcome> outcomes = new ArrayList<>(commands.size());
         Iterator<PositionedCommand> rest = commands.iterator();
         while (rest.hasNext()) {
-            writer.applyStep(rest, stepBytes, outcomes);
+            writer.applyStep(rest, stepBytes, outcomes, observer);
             programs.events().deliver();
             notifyListeners();
         }
@@ -318,6 +319,11 @@ public final class VersionedStore {
      */
     public void addListener(Runnable listener) {
         listeners.add(listener);
+    }
+
+    /** Replaces the observer of the applying thread. Internal. */
+    public void setObserver(ApplyObserver newObserver) {
+        observer = newObserver;
     }
 
     private static void requireVisible(String columnFamily) {
