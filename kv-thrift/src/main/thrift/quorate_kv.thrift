@@ -486,7 +486,7 @@ struct StatusReply {
   37: optional i64 data_bytes
   // The memory that the node's process uses.
   38: optional i64 memory_bytes
-  // An estimate of the number of keys.
+  // An estimate of the number of native keys; see also protocol_keys.
   39: optional i64 keys
   // The URL of the node's status page; empty if it has none.
   40: string page
@@ -527,6 +527,8 @@ struct StatusReply {
   // How the states of all members compare at digest_position. Only from an application, and only if
   // the request asks for a digest.
   120: list<MemberDigest> member_digests
+  // The number of keys of each front end that has keys of its own, by protocol.
+  130: map<string,i64> protocol_keys
 }
 
 struct SetFaultRequest {
@@ -591,6 +593,94 @@ exception ErrorDetail {
   6: bool recorded
 }
 
+struct TopRequest {
+  // Also asks for keys and clients. A caller without the role read gets the reply without them.
+  1: bool with_keys
+  // Asks only for the load of the node that receives the call.
+  2: bool local
+}
+
+// Each list begins with its greatest or newest entry. Keys and names are printable text: other
+// bytes are written as \xNN, and long ones are cut.
+struct TopReply {
+  // The nodes whose requests are included.
+  1: list<i32> nodes
+  // The members that have not answered, or run a release without this call.
+  2: list<i32> missing_nodes
+  // Whether keys and clients are included.
+  3: bool with_keys
+  // The time up to now that commands, clients and keys cover; a minute at most.
+  4: i64 span_millis
+  // Whether their numbers are estimates from a sample.
+  5: bool sampled
+  6: list<TopLoad> commands
+  7: list<TopLoad> clients
+  8: list<TopLoad> keys
+  // Requests that took long to apply, and so held up all other writes.
+  9: list<TopSlowRequest> culprits
+  // Other slow requests.
+  10: list<TopSlowRequest> slow
+  11: list<TopStoredKeys> stored
+}
+
+// What a line is about. Fields that do not apply, or are not known, are empty.
+struct TopSubject {
+  // native, or the name of a front end with commands of its own.
+  1: string protocol
+  2: string command
+  // The key's database or column family.
+  3: string scope
+  4: string key
+  5: string user
+  6: string address
+  // The name that the client has given itself.
+  7: string client
+}
+
+struct TopLoad {
+  1: optional TopSubject subject
+  2: i64 requests
+  3: i64 errors
+  // The sum of the times that the clients saw.
+  4: i64 micros
+  // The sum of the sizes of requests and replies.
+  5: i64 bytes
+}
+
+struct TopSlowRequest {
+  1: optional TopSubject subject
+  // The node that has the client; 0 if it is not known.
+  2: i32 node
+  // When the request ended, in milliseconds since the Unix epoch.
+  3: i64 at_millis
+  // The time that the client saw; without a node, the same as held_micros.
+  4: i64 micros
+  // For a culprit: how long it held up other writes, and its position in the log.
+  5: i64 held_micros
+  6: i64 position
+  7: string outcome
+}
+
+// The keys of one protocol, in the state of the node that answers.
+struct TopStoredKeys {
+  1: string protocol
+  // Absent if they could not be counted. For the protocol native, it is an estimate.
+  2: optional i64 count
+  // The largest of the keys that a scan has read.
+  3: list<TopKeySize> largest
+  4: i64 scanned
+  // How long ago that scan ended; 0 if nothing has changed since. Absent if it is not complete.
+  5: optional i64 age_millis
+}
+
+struct TopKeySize {
+  1: optional TopSubject subject
+  // The size of the key with its value.
+  2: i64 bytes
+  // Such as hash; empty if the protocol has no types.
+  3: string kind
+}
+
 // Each function takes the call's timeout in milliseconds (0 for none), and the caller's token. The
 // token is needed only if the node authenticates callers and the caller has presented no
 // certificate.
@@ -634,5 +724,8 @@ service KvService {
       throws (1: ErrorDetail failure)
   // Runs a read-only program at the node that receives the call.
   QueryReply query(1: QueryRequest request, 2: i64 timeout_millis, 3: string auth_token)
+      throws (1: ErrorDetail failure)
+  // The busiest commands, clients and keys of the whole cluster, its slow requests and largest keys.
+  TopReply top(1: TopRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
 }

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.cli.cluster.ClusterCommandGroup;
 import io.quorate.cli.cluster.StatusCommand;
+import io.quorate.cli.cluster.TopCommand;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
@@ -49,6 +50,7 @@ public final class Main extends BaseCommand implements Subcommands.Group {
                 .with("up", UpCommand.class)
                 .with("down", DownCommand.class)
                 .with("status", StatusCommand.class)
+                .with("top", TopCommand.class)
                 .with("kv", KvCommandGroup.class)
                 .with("cluster", ClusterCommandGroup.class)
                 .with("user", UserCommandGroup.class)

@@ -3,6 +3,8 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.client.KvClientConfig;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfigs;
@@ -49,6 +51,11 @@ record MetricReference(String scrape) {
         Config config = new ConfigReader().read(file, Map.of(), sets);
         assertThat(config.mistakes()).isEmpty();
         try (Node node = Node.start(NodeConfigs.of(config, NodeId.of(1)))) {
+            // The series of a command appear with its first request.
+            try (KvClient client =
+                    KvClient.create(KvClientConfig.of(List.of(node.clientAddress())))) {
+                client.status(false).join();
+            }
             URI metrics = URI.create("http://" + node.httpAddress().orElseThrow() + "/metrics");
             try (InputStream reply = metrics.toURL().openStream()) {
                 return new MetricReference(

@@ -42,7 +42,7 @@ public final class StatusCommand extends JsonCommand {
     /** The default timeout, after which a node that has not replied is shown as unreachable. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private static final String CLEAR_SCREEN = "\u001B[H\u001B[2J\u001B[3J";
+    static final String CLEAR_SCREEN = "\u001B[H\u001B[2J\u001B[3J";
 
     @Mixin private Endpoints endpoints = new Endpoints();
 

@@ -63,6 +63,7 @@ public final class StatusJson {
                         .put("dataBytes", orNull(reply.hasDataBytes(), reply.getDataBytes()))
                         .put("memoryBytes", orNull(reply.hasMemoryBytes(), reply.getMemoryBytes()))
                         .put("keys", orNull(reply.hasKeys(), reply.getKeys()))
+                        .put("protocolKeys", protocolKeys(reply))
                         .put("page", reply.getPage())
                         .put("explanation", reply.getExplanation())
                         .put("version", reply.getVersion())
@@ -173,5 +174,11 @@ public final class StatusJson {
                 .put("queued", link.getQueued())
                 .put("connects", link.getConnects())
                 .put("lostMillis", orNull(link.hasLostMillis(), link.getLostMillis()));
+    }
+
+    private static Json protocolKeys(StatusReply reply) {
+        Json keys = new Json();
+        new TreeMap<>(reply.getProtocolKeysMap()).forEach(keys::put);
+        return keys;
     }
 }

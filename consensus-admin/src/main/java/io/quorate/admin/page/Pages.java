@@ -26,6 +26,7 @@ public final class Pages {
                     "own.js",
                     "page.js",
                     "plot.js",
+                    "top.js",
                     "words.js");
 
     private final ClusterPages cluster;

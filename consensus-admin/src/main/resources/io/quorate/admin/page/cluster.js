@@ -130,6 +130,9 @@ function condition(member, node) {
 
 const behind = member => member.lag === 0 ? "nothing" : count(member.lag, "position");
 
+/** The keys of all protocols. */
+const keys = node => node.keys === null ? null : Object.values(node.protocolKeys).reduce((sum, more) => sum + more, node.keys);
+
 function present(member, node, leader) {
   const free = node.diskSize > 0 ? `, ${bytes(node.diskFree)} free` : "";
   const inCluster = [
@@ -140,7 +143,7 @@ function present(member, node, leader) {
     ["engine", node.engine + (STEPS[node.engineChange] || "")]];
   return [
     ...node.mode === "standalone" ? [] : inCluster,
-    ...isApplication(node) ? [] : [["keys", number(node.keys)]],
+    ...isApplication(node) ? [] : [["keys", number(keys(node))]],
     // The files of a node with many groups belong to all of them.
     node.group === undefined ? ["on disk", node.dataBytes === 0 ? "nothing" : bytes(node.dataBytes) + free] : ["free on disk", bytes(node.diskFree)],
     ["memory", bytes(node.memoryBytes)],

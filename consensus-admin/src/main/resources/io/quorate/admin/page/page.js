@@ -6,9 +6,11 @@ import { History } from "./history.js";
 import { Plot } from "./plot.js";
 import { showNodes, showSilence, showVerdict } from "./cluster.js";
 import { showOwn } from "./own.js";
+import { showTop, showTopFailure } from "./top.js";
 import { asked, isApplication } from "./words.js";
 
 const PERIOD_MILLIS = 1000;
+const TOP_PERIOD_MILLIS = 2000;
 const ANSWER_MILLIS = 5000;
 const COPIED_MILLIS = 3000;
 
@@ -19,6 +21,7 @@ let seenAt = null;
 let silentSince = null;
 
 let plots = null;
+let topDueAt = 0;
 
 const CALL_PLOTS = [
   ["Calls per second", 10, second => ({ writes: second.writes, reads: second.reads, failed: second.failures })],
@@ -79,6 +82,16 @@ async function look() {
   showPlots();
   showOwn(asked(cluster));
   seenAt = Date.now();
+  if (!isApplication(asked(cluster)) && seenAt >= topDueAt) {
+    lookAtTop();
+  }
+}
+
+/** The node may take seconds for this, so the rest of the page does not wait for it. */
+async function lookAtTop() {
+  topDueAt = Infinity;
+  await ask("top").then(showTop).catch(failure => showTopFailure(failure.message));
+  topDueAt = Date.now() + TOP_PERIOD_MILLIS;
 }
 
 async function run() {

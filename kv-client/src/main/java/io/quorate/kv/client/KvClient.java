@@ -33,6 +33,8 @@ import io.quorate.kv.v1.SetFaultRequest;
 import io.quorate.kv.v1.StatisticsRequest;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.kv.v1.TopReply;
+import io.quorate.kv.v1.TopRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
@@ -390,6 +392,11 @@ public final class KvClient implements AutoCloseable {
     public CompletableFuture<StatusReply> status(boolean digest) {
         StatusRequest request = StatusRequest.newBuilder().setDigest(digest).build();
         return calls.read(KvMethod.STATUS, request);
+    }
+
+    /** The load of the cluster, as {@code quorate top} shows it. Any node answers. Internal. */
+    public CompletableFuture<TopReply> top(TopRequest request) {
+        return calls.read(KvMethod.TOP, request);
     }
 
     /** The health of the cluster, as its leader sees it. */

@@ -44,6 +44,8 @@ import io.quorate.kv.v1.StatisticsReply;
 import io.quorate.kv.v1.StatisticsRequest;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.kv.v1.TopReply;
+import io.quorate.kv.v1.TopRequest;
 import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
 import io.quorate.kv.v1.WriteReply;
@@ -170,6 +172,13 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     QueryRequest.getDefaultInstance(),
                     QueryReply.getDefaultInstance());
 
+    public static final KvMethod<TopRequest, TopReply> TOP =
+            call(
+                    "Top",
+                    KvRole.MONITOR,
+                    TopRequest.getDefaultInstance(),
+                    TopReply.getDefaultInstance());
+
     // Administrative methods.
     public static final KvMethod<MembersRequest, MembersReply> MEMBERS =
             call(
@@ -254,7 +263,8 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     SET_FAULT,
                     DIGESTS,
                     STATE,
-                    QUERY);
+                    QUERY,
+                    TOP);
 
     private static final List<KvMethod<?, ?>> ADMINISTRATION =
             List.of(

@@ -2,8 +2,10 @@ package io.quorate.server.access;
 
 import com.google.protobuf.Message;
 import io.quorate.admin.access.AdminAccess;
+import io.quorate.admin.access.Caller;
 import io.quorate.admin.access.Guard;
 import io.quorate.admin.access.UserLookup;
+import io.quorate.admin.v1.RedisLimits;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
@@ -20,6 +22,8 @@ import io.quorate.server.users.Callers;
 import io.quorate.server.users.CurrentUsers;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -106,6 +110,21 @@ public final class Gate {
      */
     public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
         return identify(caller).lacking(needed, what);
+    }
+
+    /** The rights of a page's viewer, by users that are current if a quorum can confirm that. */
+    public CompletionStage<Rights> identifyViewer(Caller viewer) {
+        CompletionStage<Void> confirmed =
+                current().isCurrent()
+                        ? CompletableFuture.completedStage(null)
+                        : current().tryToConfirm();
+        return confirmed.thenApply(now -> users.callers().identify(viewer));
+    }
+
+    /** Whether a caller may see the keys of all protocols and databases, and who uses them. */
+    public static boolean maySeeAllKeys(Rights rights) {
+        return rights.has(KvRole.READ)
+                && rights.redisLimits().map(RedisLimits::getAllDatabases).orElse(true);
     }
 
     Rights identify(KvCaller caller) {

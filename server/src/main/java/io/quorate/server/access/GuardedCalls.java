@@ -17,6 +17,7 @@ import io.quorate.kv.v1.ListColumnFamiliesReply;
 import io.quorate.kv.v1.ListColumnFamiliesRequest;
 import io.quorate.kv.v1.QueryRequest;
 import io.quorate.kv.v1.RangeRequest;
+import io.quorate.kv.v1.TopRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.util.Optional;
@@ -34,12 +35,17 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
     @Override
     public <Q extends Message, A extends Message> CompletionStage<A> call(
             KvMethod<Q, A> method, Q request) {
-        if (gate.current().isCurrent() || Gate.isAboutStatus(method, request)) {
+        if (gate.current().isCurrent()
+                || (Gate.isAboutStatus(method, request) && !asksForKeys(request))) {
             return checked(method, request);
         }
         CompletionStage<Void> confirmed =
                 needsQuorum(request) ? gate.current().confirmOnce() : gate.current().tryToConfirm();
         return confirmed.thenCompose(now -> checked(method, request));
+    }
+
+    private static boolean asksForKeys(Message request) {
+        return request instanceof TopRequest top && top.getWithKeys();
     }
 
     /** The other calls concern only this node, whose users are as new as its data. */
@@ -69,6 +75,10 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
         Optional<KvFailure> refusal = gate.refusal(protocol, caller, rights, method, request);
         if (refusal.isPresent()) {
             return CompletableFuture.failedStage(refusal.get());
+        }
+        if (request instanceof TopRequest top && !Gate.maySeeAllKeys(rights)) {
+            return (CompletionStage<A>)
+                    target.call(KvMethod.TOP, top.toBuilder().setWithKeys(false).build());
         }
         if (UserMethods.METHODS.contains(method)) {
             return (CompletionStage<A>)

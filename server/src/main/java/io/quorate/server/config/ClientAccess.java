@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
@@ -32,5 +33,11 @@ public record ClientAccess(
      */
     public KvSecurity asClient() {
         return new KvSecurity(tls, nodeToken.map(KvToken::read), plainTokens, false);
+    }
+
+    /** Whether the clients' ports admit only callers with a certificate. */
+    public boolean needsCertificate() {
+        return tls.flatMap(KvTls::trust).isPresent()
+                && certificates == FrontEndContext.ClientCertificates.REQUIRED;
     }
 }

@@ -64,6 +64,7 @@ final class ConfigSchema {
     static final String LOG_LEVEL = "log.level";
     static final String LOG_FORMAT = "log.format";
     static final String LOG_LINES = "log.lines_max";
+    static final String SLOW_REQUEST = "log.slow_request";
     static final String AUDIT_FILE = "log.audit_file";
     static final String AUDIT_BYTES = "log.audit_bytes_max";
 
@@ -340,6 +341,7 @@ final class ConfigSchema {
                         1_000_000,
                         "The most lines of one kind in 10 s, except at level debug;"
                                 + " the rest are dropped and counted. 0 for no limit."),
+                MeterConfig.SLOW_REQUEST,
                 Setting.path(
                         AUDIT_FILE,
                         "",

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /**
- * Counts the calls of one front end, and gives each its path, behind the access check. Dry runs are
- * not counted.
+ * Counts and meters the calls of one front end, and gives each its path, behind the access check.
+ * Dry runs are not counted.
  *
  * @param forwards whether this node forwards the calls of clients, instead of redirecting them
  */
@@ -26,7 +26,8 @@ record Admission(
         CallPaths.CallPath path,
         Optional<KvService> administration,
         boolean forwards,
-        LongAdder calls)
+        LongAdder calls,
+        NativeMetering metering)
         implements KvAdmission {
 
     @Override
@@ -62,10 +63,14 @@ record Admission(
     private KvService counted(KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
         calls.increment();
         // A call is forwarded at most once.
+        boolean mayForward = forwards && !caller.forwarded();
         KvService service =
-                forwards && !caller.forwarded()
-                        ? path.forwardingFor().apply(caller, hasGivenUp)
-                        : path.local();
-        return gate.before(protocol, service, administration).servedTo(caller, method);
+                mayForward ? path.forwardingFor().apply(caller, hasGivenUp) : path.local();
+        return metering.ofCaller(
+                protocol,
+                caller,
+                method,
+                mayForward,
+                gate.before(protocol, service, administration).servedTo(caller, method));
     }
 }

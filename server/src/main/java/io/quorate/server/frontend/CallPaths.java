@@ -5,8 +5,6 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.server.forward.ForwardingService;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.MethodTable;
-import io.quorate.server.kv.ReplicatedDatabase;
-import io.quorate.server.observe.CallMeters;
 import io.quorate.server.writable.DryRuns;
 import io.quorate.server.writable.WriteRoute;
 import jakarta.inject.Singleton;
@@ -14,9 +12,9 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /**
- * Builds the chain of services that a call passes through, for each client protocol: metrics, then
- * forwarding to the leader, then the handlers. {@link FrontEnds} puts the access check ({@code
- * Gate}) in front of that chain.
+ * Builds the chain of services that a call passes through, for each client protocol: forwarding to
+ * the leader, then the handlers. {@link Admission} puts the meters and the access check in front of
+ * that chain.
  */
 @Singleton
 final class CallPaths {
@@ -29,7 +27,7 @@ final class CallPaths {
      * @param merging forwards to the leader, which merges batches
      * @param forwardingFor forwards to the leader, until a caller gives up or times out
      * @param batches serves the batches of front ends, and never forwards
-     * @param dryRuns answers dry runs, which the metrics leave out
+     * @param dryRuns answers dry runs
      */
     record CallPath(
             KvService local,
@@ -41,19 +39,14 @@ final class CallPaths {
 
     private final KvGroup group;
     private final NodeCalls nodeCalls;
-    private final CallMeters meters;
+
     private final DryRuns dryRuns;
     private final WriteRoute route;
 
-    CallPaths(
-            KvGroup group,
-            NodeCalls nodeCalls,
-            CallMeters meters,
-            DryRuns dryRuns,
-            WriteRoute route) {
+    CallPaths(KvGroup group, NodeCalls nodeCalls, DryRuns dryRuns, WriteRoute route) {
         this.group = group;
         this.nodeCalls = nodeCalls;
-        this.meters = meters;
+
         this.dryRuns = dryRuns;
         this.route = route;
     }
@@ -71,14 +64,12 @@ final class CallPaths {
                         handlers,
                         leader -> route.isMisleading(main.of(leader)) ? "" : main.of(leader),
                         callers::of);
-        ReplicatedDatabase database = group.database();
         return new CallPath(
-                meters.metered(handlers, () -> false),
-                meters.metered(forwarding, database::isFollower),
-                meters.metered(forwarding.merging(), database::isFollower),
-                (caller, hasGivenUp) ->
-                        meters.metered(forwarding.to(caller, hasGivenUp), database::isFollower),
-                meters.metered(forwarding.localBatches(), () -> false),
+                handlers,
+                forwarding,
+                forwarding.merging(),
+                forwarding::to,
+                forwarding.localBatches(),
                 dryRuns.service());
     }
 }

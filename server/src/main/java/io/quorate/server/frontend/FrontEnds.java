@@ -52,6 +52,7 @@ public final class FrontEnds implements NodeService {
     private final OpenPorts ports;
     private final HealthReports health;
     private final KvGroup group;
+    private final NativeMetering metering;
 
     FrontEnds(
             NodeConfig config,
@@ -65,8 +66,10 @@ public final class FrontEnds implements NodeService {
             PeerDirectory peers,
             OpenPorts ports,
             HealthReports health,
-            KvGroup group) {
+            KvGroup group,
+            NativeMetering metering) {
         this.group = group;
+        this.metering = metering;
         this.config = config;
         this.engine = engine;
         this.gate = gate;
@@ -127,16 +130,10 @@ public final class FrontEnds implements NodeService {
             String protocol, String address, CallPaths.CallPath path, Optional<KvService> admin) {
         KvNode node =
                 new ServedNode(
-                        protocol,
-                        path.forwarding(),
-                        path.merging(),
-                        gate,
-                        health,
-                        config,
-                        group,
-                        new LongAdder());
+                        protocol, path, metering, gate, health, config, group, new LongAdder());
         KvAdmission admission =
-                new Admission(protocol, gate, path, admin, config.forwards(), node.calls());
+                new Admission(
+                        protocol, gate, path, admin, config.forwards(), node.calls(), metering);
         KvFrontEnd frontEnd =
                 KvFrontEndProvider.all()
                         .named(protocol)

@@ -16,9 +16,10 @@ import io.quorate.server.digest.Digests;
 import io.quorate.server.kv.Commands;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
-import io.quorate.server.observe.NodeHistory;
+import io.quorate.server.meter.NodeHistory;
 import io.quorate.server.status.EngineReport;
 import io.quorate.server.status.NodeStatus;
+import io.quorate.server.top.ClusterTop;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,6 +33,7 @@ final class NodeCalls {
     private final KvDatabase database;
     private final Digests digests;
     private final StateSender states;
+    private final ClusterTop top;
 
     NodeCalls(
             NodeStatus status,
@@ -39,7 +41,9 @@ final class NodeCalls {
             NodeHistory history,
             KvDatabase database,
             Digests digests,
-            StateSender states) {
+            StateSender states,
+            ClusterTop top) {
+        this.top = top;
         this.status = status;
         this.report = report;
         this.history = history;
@@ -60,6 +64,7 @@ final class NodeCalls {
                 request -> database.countStatistics().thenApply(NodeCalls::statistics));
         table.onImmediateCall(
                 KvMethod.CLUSTER_HEALTH, request -> report.clusterHealth(addresses::of));
+        table.onCall(KvMethod.TOP, top::answer);
         table.onImmediateCall(KvMethod.SET_FAULT, this::setFault);
         table.onImmediateCall(KvMethod.DIGESTS, request -> digests());
         table.onImmediateCall(

@@ -16,6 +16,7 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.meter.RequestMeter;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.access.Gate;
@@ -32,14 +33,29 @@ import java.util.concurrent.atomic.LongAdder;
 /** This node as one of its front ends sees it. */
 record ServedNode(
         String protocol,
-        KvService service,
-        KvService batchService,
+        CallPaths.CallPath path,
+        NativeMetering metering,
         Gate gate,
         HealthReports health,
         NodeConfig config,
         KvGroup group,
         LongAdder calls)
-        implements KvNode, AccessControl.Source {
+        implements KvNode, AccessControl.Source, RequestMeter.Source {
+
+    @Override
+    public KvService service() {
+        return metering.ofFrontEnd(protocol, path.forwarding());
+    }
+
+    @Override
+    public KvService batchService() {
+        return metering.ofFrontEnd(protocol, path.merging());
+    }
+
+    @Override
+    public RequestMeter requestMeter() {
+        return metering.meters().of(protocol);
+    }
 
     @Override
     public AccessControl accessControl() {
@@ -54,7 +70,8 @@ record ServedNode(
     @Override
     public StatusReply status() {
         // join() does not block: a status request without a digest completes synchronously.
-        return service.call(KvMethod.STATUS, StatusRequest.getDefaultInstance())
+        return path.forwarding()
+                .call(KvMethod.STATUS, StatusRequest.getDefaultInstance())
                 .toCompletableFuture()
                 .join();
     }

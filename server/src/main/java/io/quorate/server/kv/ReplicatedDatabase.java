@@ -94,11 +94,6 @@ public final class ReplicatedDatabase implements KvDatabase {
         screen = newScreen;
     }
 
-    /** Whether another node is known to lead, so that this one refuses writes. */
-    public boolean isFollower() {
-        return leadership.otherLeader().isPresent();
-    }
-
     /** The node to which this one would redirect a write; empty if it would not. */
     public Optional<Member> redirectsTo() {
         return refusal == null ? leadership.otherLeader() : Optional.empty();

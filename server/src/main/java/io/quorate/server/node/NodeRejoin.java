@@ -22,7 +22,7 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.digest.StateReceiver;
-import io.quorate.server.observe.RepairProbes;
+import io.quorate.server.http.RepairProbes;
 import io.quorate.server.peer.PeerConnections;
 import java.io.IOException;
 import java.io.UncheckedIOException;

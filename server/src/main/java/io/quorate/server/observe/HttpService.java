@@ -3,6 +3,8 @@ package io.quorate.server.observe;
 import io.quorate.admin.page.HttpFrontEnd;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.credentials.NodeCredentials;
+import io.quorate.server.http.HttpPort;
+import io.quorate.server.http.RepairProbes;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.OpenPorts;
 import jakarta.inject.Provider;

@@ -13,15 +13,22 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.protocol.FrontEndGauge;
+import io.quorate.kv.protocol.meter.NodeMetrics;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.micrometer.ReplicaMeters;
+import io.quorate.server.meter.Meters;
 import io.quorate.server.status.ConcernKind;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,16 +40,21 @@ final class Metrics implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Metrics.class);
 
+    private static final Pattern SAMPLE = Pattern.compile("(\\w+)(.*) (-?\\d\\S*|NaN)");
+    private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
+
     private final PrometheusMeterRegistry registry;
     private final NodeView view;
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final EngineValues engine;
     private final ReplicaMeters replica;
+    private final RequestMetrics requests;
     private Gauge info;
     private StatusReply status;
     private KvStatistics statistics;
 
-    Metrics(PrometheusMeterRegistry registry, NodeView view, EngineValues engine) {
+    Metrics(PrometheusMeterRegistry registry, NodeView view, EngineValues engine, Meters meters) {
+        this.requests = new RequestMetrics(meters);
         this.registry = registry;
         this.view = view;
         this.status = view.status();
@@ -94,7 +106,24 @@ final class Metrics implements AutoCloseable {
         }
         engine.refresh(status);
         replica.update();
-        return registry.scrape();
+        return registry.scrape() + requests.text(status);
+    }
+
+    /** The present values, for a front end that shows them under other names. */
+    List<NodeMetrics.Sample> samples() {
+        return scrape().lines()
+                .map(SAMPLE::matcher)
+                .filter(Matcher::matches)
+                .map(Metrics::sample)
+                .toList();
+    }
+
+    private static NodeMetrics.Sample sample(Matcher line) {
+        Map<String, String> labels = new HashMap<>();
+        LABEL.matcher(line.group(2))
+                .results()
+                .forEach(label -> labels.put(label.group(1), label.group(2)));
+        return new NodeMetrics.Sample(line.group(1), labels, Double.parseDouble(line.group(3)));
     }
 
     private void bindProcess() {
@@ -180,7 +209,7 @@ final class Metrics implements AutoCloseable {
         store("history.versions", "Versions with a history.", KvStatistics::historyVersions);
         store("history.bytes", "The bytes of old versions.", KvStatistics::historyBytes);
         store("sessions", "Sessions that are open.", KvStatistics::sessions);
-        store("keys", "The approximate number of keys.", stats -> stats.size().keys());
+        store("keys", "The approximate number of native keys.", stats -> stats.size().keys());
         store("bytes", "The approximate bytes of keys and values.", stats -> stats.size().bytes());
     }
 

@@ -6,6 +6,7 @@ import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Transport;
+import io.quorate.server.meter.Meters;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
@@ -23,7 +24,8 @@ final class MetricsFactory {
             PrometheusMeterRegistry registry,
             NodeView view,
             ConsensusEngine engine,
-            Optional<Transport> transport) {
-        return new Metrics(registry, view, new EngineValues(engine, transport));
+            Optional<Transport> transport,
+            Meters meters) {
+        return new Metrics(registry, view, new EngineValues(engine, transport), meters);
     }
 }

@@ -18,6 +18,7 @@ import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
+import io.quorate.server.meter.NodeHistory;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OpenPorts;

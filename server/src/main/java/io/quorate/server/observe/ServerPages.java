@@ -26,11 +26,13 @@ final class ServerPages {
     private final Metrics metrics;
     private final Pages pages;
 
-    ServerPages(NodeConfig config, NodeView view, Metrics metrics, Gate gate) {
+    ServerPages(NodeConfig config, NodeView view, Metrics metrics, Gate gate, TopPage top) {
         this.config = config;
         this.metrics = metrics;
         this.pages = new Pages(view, gate.guard());
         pages.add("/metrics", Role.MONITOR, request -> metrics());
+        pages.add("/top", Role.MONITOR, top::answer);
+        pages.add("/login", Role.MONITOR, top::logIn);
         pages.add("/config", Role.ADMIN, request -> config());
         pages.addChangeable("/log-level", this::logLevel);
     }
@@ -59,10 +61,7 @@ final class ServerPages {
         if (!request.method().equals("PUT")) {
             return Reply.text(200, Logging.level().orElse("unknown"));
         }
-        // Check the Host header too: with DNS rebinding, another site can point its own
-        // name at this machine.
-        if (request.caller().address().filter(InetAddress::isLoopbackAddress).isEmpty()
-                || !isLoopback(request.host())) {
+        if (!isLocal(request)) {
             return Reply.text(
                     403, "the level is changed from the node's own machine, at localhost");
         }
@@ -77,10 +76,15 @@ final class ServerPages {
         return Reply.text(400, "use PUT /log-level?level=error, warn, info or debug");
     }
 
-    /** Whether a {@code Host} header names the loopback interface. */
-    private static boolean isLoopback(String hostHeader) {
+    /**
+     * Whether a request comes from this machine, and names it. With DNS rebinding, another site can
+     * point its own name here.
+     */
+    static boolean isLocal(Request request) {
         // The header has no port if the client used the default port.
-        return HostPort.isLoopback(
-                HostPort.findLenient(hostHeader).map(HostPort::host).orElse(hostHeader));
+        String host =
+                HostPort.findLenient(request.host()).map(HostPort::host).orElse(request.host());
+        return HostPort.isLoopback(host)
+                && request.caller().address().filter(InetAddress::isLoopbackAddress).isPresent();
     }
 }

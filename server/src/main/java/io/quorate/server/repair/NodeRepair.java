@@ -17,7 +17,7 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
 import io.quorate.server.digest.Rebuild;
-import io.quorate.server.observe.RepairProbes;
+import io.quorate.server.http.RepairProbes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

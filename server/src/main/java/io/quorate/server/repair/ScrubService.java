@@ -12,7 +12,7 @@ import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.StopSignal;
-import io.quorate.server.observe.NodeHistory;
+import io.quorate.server.meter.NodeHistory;
 import io.quorate.server.status.StatusPart;
 import jakarta.inject.Singleton;
 import java.util.Optional;

@@ -1,9 +1,7 @@
 package io.quorate.server.status;
 
 import io.quorate.admin.status.AdvertisedAddress;
-import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvFrontEnd;
-import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.ClientAccess;
@@ -83,10 +81,8 @@ public final class OpenPorts implements StatusPart {
 
     private boolean isOpen() {
         ClientAccess access = config.clients();
-        boolean needsCertificate =
-                access.tls().flatMap(KvTls::trust).isPresent()
-                        && access.certificates() == FrontEndContext.ClientCertificates.REQUIRED;
-        return access.users().isEmpty() && !needsCertificate;
+
+        return access.users().isEmpty() && !access.needsCertificate();
     }
 
     @Override

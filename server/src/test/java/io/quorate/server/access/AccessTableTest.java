@@ -66,6 +66,7 @@ class AccessTableTest {
                     Map.entry("Statistics", KvRole.MONITOR),
                     Map.entry("ClusterHealth", KvRole.MONITOR),
                     Map.entry("Ping", KvRole.MONITOR),
+                    Map.entry("Top", KvRole.MONITOR),
                     Map.entry("SetFault", KvRole.ADMIN),
                     Map.entry("Digests", KvRole.NODE),
                     Map.entry("State", KvRole.NODE),

@@ -26,6 +26,8 @@ class ClusterPageTest {
     private static final String STATE = "document.getElementById('state').textContent";
     private static final String REASONS = "document.getElementById('reasons').textContent";
 
+    private static final String TOP = "document.getElementById('top')";
+
     private static final String PLOT_VALUE =
             "document.querySelector('#plots svg').getAttribute('aria-valuetext')";
 
@@ -61,6 +63,9 @@ class ClusterPageTest {
                 page.press("Escape");
                 page.await(PLOT_VALUE + ".startsWith('now, writes: ')");
                 page.await(card(asked) + ".textContent.includes('keys100')");
+                page.await(TOP + ".textContent.includes('Stored keys: native 100')");
+                page.await(TOP + ".textContent.includes('Largest keyskeysize<b>k99</b>')");
+                page.await(TOP + ".textContent.includes('Busiest clients')");
                 page.await(
                         "document.querySelector('.legend .line-bad').nextSibling.data === 'failed: '");
                 fits(page, "3-of-3");
@@ -132,7 +137,8 @@ class ClusterPageTest {
         List<String> addresses = List.of(nodes.address(1), nodes.address(2), nodes.address(3));
         try (KvClient client = KvClient.create(TestNodes.patient(addresses))) {
             for (int i = 0; i < 100; i++) {
-                client.put("default", Bytes.utf8("k" + i), Bytes.utf8("v")).join();
+                client.put("default", Bytes.utf8("<b>k" + i + "</b>"), Bytes.wrap(new byte[i]))
+                        .join();
             }
         }
     }

@@ -88,10 +88,9 @@ class HttpTest {
             }
 
             assertThat(writes(nodes.node(follower), "refused")).isZero();
-            assertThat(writes(nodes.node(follower), "ok")).isZero();
-            assertThat(writes(nodes.node(follower), "forwarded"))
-                    .isEqualTo(writes(nodes.node(nodes.leader()), "ok"))
-                    .isGreaterThanOrEqualTo(20);
+            assertThat(writes(nodes.node(follower), "ok")).isGreaterThanOrEqualTo(20);
+            assertThat(writes(nodes.node(follower), "forwarded")).isZero();
+            assertThat(writes(nodes.node(nodes.leader()), "ok")).isZero();
         }
     }
 

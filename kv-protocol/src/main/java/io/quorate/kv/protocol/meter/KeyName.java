@@ -15,6 +15,7 @@ public record KeyName(String scope, Bytes key) {
     private static final int BYTES_MAX = 256;
 
     public KeyName {
+        scope = scope.substring(0, Math.min(scope.length(), BYTES_MAX));
         key = Bytes.wrap(key.slice(0, Math.min(key.size(), BYTES_MAX)).toByteArray());
     }
 

@@ -75,8 +75,23 @@ public final class RecentLoad {
                             outcome.isError() ? weight : 0,
                             weight * nanos,
                             weight * request.bytes());
-            add(command, request.requester(), KeyName.of(request), tally, nowNanos);
+            add(command, withoutPort(request.requester()), KeyName.of(request), tally, nowNanos);
         }
+    }
+
+    /** Many connections of one application count as one client. */
+    private static Requester withoutPort(Requester client) {
+        String address = client.address();
+        int colon = address.lastIndexOf(':');
+        boolean hasPort =
+                colon > 0 && (address.indexOf(':') == colon || address.charAt(colon - 1) == ']');
+        return hasPort
+                ? new Requester(
+                        client.user(),
+                        address.substring(0, colon),
+                        client.protocol(),
+                        client.client())
+                : client;
     }
 
     private synchronized void beginSecond(long nowNanos) {

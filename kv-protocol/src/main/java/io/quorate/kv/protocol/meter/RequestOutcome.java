@@ -3,6 +3,7 @@ package io.quorate.kv.protocol.meter;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
+import java.util.Locale;
 
 /** How a request has ended for its client. */
 public enum RequestOutcome {
@@ -39,6 +40,10 @@ public enum RequestOutcome {
             case KvErrorCode.INTERNAL -> FAILED;
             default -> error.getCode().startsWith(KvErrorCode.INVALID) ? INVALID : REFUSED;
         };
+    }
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
     /** Whether the client got no result, and was not sent to another node for it. */

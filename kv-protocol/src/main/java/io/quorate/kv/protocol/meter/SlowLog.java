@@ -109,6 +109,7 @@ public final class SlowLog {
                             host.millis(),
                             nanos,
                             0,
+                            0,
                             protocol,
                             command,
                             key,
@@ -119,7 +120,7 @@ public final class SlowLog {
             SlowRequest applied = writes ? unclaimedCulprit(entry) : null;
             if (applied != null) {
                 culprits.remove(applied);
-                entry = entry.asCulprit(applied.applyNanos());
+                entry = entry.asCulprit(applied);
             } else if (writes && host.isApplying()) {
                 suspect(entry);
             }
@@ -129,7 +130,7 @@ public final class SlowLog {
     }
 
     /** Records that this node took long to apply a request, whichever node has its client. */
-    public void addCulprit(Culprit culprit, long applyNanos) {
+    public void addCulprit(Culprit culprit, long position, long applyNanos) {
         SlowRequest entry;
         synchronized (this) {
             SlowRequest applied =
@@ -138,6 +139,7 @@ public final class SlowLog {
                             host.millis(),
                             applyNanos,
                             applyNanos,
+                            position,
                             protocol,
                             culprit.command(),
                             culprit.key(),
@@ -151,7 +153,7 @@ public final class SlowLog {
                             .findFirst();
             answered.ifPresent(others::remove);
             suspects.clear();
-            entry = answered.map(request -> request.asCulprit(applyNanos)).orElse(applied);
+            entry = answered.map(request -> request.asCulprit(applied)).orElse(applied);
             keep(entry);
         }
         host.onSlow(entry);

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param endMillis when it ended, in Unix time
  * @param nanos the time that its client saw; without a requester, {@code applyNanos}
  * @param applyNanos how long it held up all other writes; 0 unless it is a {@link Culprit}
+ * @param position that of a culprit in the log
  * @param requester empty for a culprit whose client is not known to be at this node
  * @param arguments shortened; they contain values
  */
@@ -20,6 +21,7 @@ public record SlowRequest(
         long endMillis,
         long nanos,
         long applyNanos,
+        long position,
         String protocol,
         String command,
         KeyName key,
@@ -32,12 +34,13 @@ public record SlowRequest(
         return applyNanos > 0;
     }
 
-    SlowRequest asCulprit(long heldNanos) {
+    SlowRequest asCulprit(SlowRequest applied) {
         return new SlowRequest(
                 id,
                 endMillis,
                 nanos,
-                heldNanos,
+                applied.applyNanos,
+                applied.position,
                 protocol,
                 command,
                 key,

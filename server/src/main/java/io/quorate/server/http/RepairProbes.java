@@ -1,4 +1,4 @@
-package io.quorate.server.observe;
+package io.quorate.server.http;
 
 import io.quorate.admin.page.HttpFrontEnd;
 import io.quorate.admin.page.Reply;

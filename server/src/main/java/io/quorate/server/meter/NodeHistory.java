@@ -1,11 +1,15 @@
-package io.quorate.server.observe;
+package io.quorate.server.meter;
 
 import io.quorate.admin.status.RecentHistory;
 import io.quorate.api.ConsensusEngine;
+import io.quorate.kv.protocol.meter.Distribution;
+import io.quorate.kv.protocol.meter.RequestKind;
+import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.kv.v1.Past;
 import io.quorate.kv.v1.PastSecond;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.Generation;
+import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.EngineReport;
 import io.quorate.server.status.Footprint;
@@ -17,21 +21,31 @@ import jakarta.inject.Singleton;
 public final class NodeHistory implements NodeService {
     private static final long PERIOD_MILLIS = 1_000;
 
+    /** The reads and writes that have succeeded, and the number of those that have not. */
+    private record Calls(Distribution writes, Distribution reads, long failures) {}
+
     private final EngineReport report;
-    private final CallMeters calls;
+    private final boolean isEnabled;
+    private final Meters meters;
+    private final KeyCounts keys;
     private final Footprint footprint;
     private final Scheduler scheduler;
     private final RecentHistory recent;
     private long sampledNanos;
+    private Calls sampled = new Calls(Distribution.EMPTY, Distribution.EMPTY, 0);
 
     NodeHistory(
             ConsensusEngine engine,
             EngineReport report,
-            CallMeters calls,
+            NodeConfig config,
+            Meters meters,
+            KeyCounts keys,
             Footprint footprint,
             Scheduler scheduler) {
         this.report = report;
-        this.calls = calls;
+        this.isEnabled = !config.httpAddress().isEmpty();
+        this.meters = meters;
+        this.keys = keys;
         this.footprint = footprint;
         this.scheduler = scheduler;
         this.recent = new RecentHistory(engine);
@@ -39,7 +53,7 @@ public final class NodeHistory implements NodeService {
 
     @Override
     public void start() {
-        if (calls.isEnabled()) {
+        if (isEnabled) {
             sampledNanos = scheduler.nanoTime();
             scheduler.after(PERIOD_MILLIS, () -> scheduler.every(PERIOD_MILLIS, this::sample));
         }
@@ -49,28 +63,44 @@ public final class NodeHistory implements NodeService {
         long now = scheduler.nanoTime();
         StatusReply status = report.progress();
         footprint.count(status.getApplied());
+        keys.refreshIfDue(status.getApplied());
         recent.sample(status, callsWithin(now - sampledNanos));
         sampledNanos = now;
     }
 
     private PastSecond.Builder callsWithin(long nanos) {
-        CallMeter.Interval writes = calls.writes().interval();
-        CallMeter.Interval reads = calls.reads().interval();
+        Calls before = sampled;
+        sampled =
+                new Calls(
+                        succeeded(RequestKind.WRITE),
+                        succeeded(RequestKind.READ),
+                        meters.times(
+                                        (kind, outcome) ->
+                                                outcome.isError()
+                                                        && (kind == RequestKind.READ
+                                                                || kind == RequestKind.WRITE))
+                                .count());
+        Distribution writes = sampled.writes().minus(before.writes());
+        Distribution reads = sampled.reads().minus(before.reads());
         return PastSecond.newBuilder()
-                .setWrites(perSecond(writes.done(), nanos))
-                .setReads(perSecond(reads.done(), nanos))
-                .setFailures(perSecond(writes.failed() + reads.failed(), nanos))
-                .setWriteP50Micros(writes.p50Micros())
-                .setWriteP99Micros(writes.p99Micros())
-                .setReadP50Micros(reads.p50Micros())
-                .setReadP99Micros(reads.p99Micros());
+                .setWrites(perSecond(writes.count(), nanos))
+                .setReads(perSecond(reads.count(), nanos))
+                .setFailures(perSecond(sampled.failures() - before.failures(), nanos))
+                .setWriteP50Micros(writes.percentileNanos(50) / 1_000)
+                .setWriteP99Micros(writes.percentileNanos(99) / 1_000)
+                .setReadP50Micros(reads.percentileNanos(50) / 1_000)
+                .setReadP99Micros(reads.percentileNanos(99) / 1_000);
+    }
+
+    private Distribution succeeded(RequestKind wanted) {
+        return meters.times((kind, outcome) -> kind == wanted && outcome == RequestOutcome.OK);
     }
 
     private static long perSecond(long count, long nanos) {
         return Math.round(count * 1e9 / Math.max(1, nanos));
     }
 
-    RecentHistory recent() {
+    public RecentHistory recent() {
         return recent;
     }
 

@@ -1,4 +1,4 @@
-package io.quorate.server.observe;
+package io.quorate.server.http;
 
 import io.quorate.admin.page.HttpFrontEnd;
 import io.quorate.admin.page.Reply;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Opens the HTTP address in a node's config. */
-final class HttpPort {
+public final class HttpPort {
 
     /** How long a client may take to send its request. */
     private static final int REQUEST_SECONDS_MAX = 10;
@@ -39,7 +39,7 @@ final class HttpPort {
      *
      * @throws IllegalStateException if the node cannot listen there
      */
-    static HttpFrontEnd open(
+    public static HttpFrontEnd open(
             NodeConfig config, Optional<KvTls> clientTls, Function<Request, Reply> pages) {
         try {
             return new HttpFrontEnd(

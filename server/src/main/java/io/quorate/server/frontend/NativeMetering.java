@@ -1,0 +1,72 @@
+package io.quorate.server.frontend;
+
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.server.access.Gate;
+import io.quorate.server.group.KvGroup;
+import io.quorate.server.meter.MeteredCalls;
+import io.quorate.server.meter.Meters;
+import jakarta.inject.Singleton;
+import java.util.function.Supplier;
+
+/** Decides which calls of the native protocol are requests of clients, and meters those. */
+@Singleton
+final class NativeMetering {
+
+    private final Meters meters;
+    private final Gate gate;
+    private final KvGroup group;
+    private final Supplier<MeteredCalls.Routing> forwarding = this::forwardingRoute;
+
+    NativeMetering(Meters meters, Gate gate, KvGroup group) {
+        this.meters = meters;
+        this.gate = gate;
+        this.group = group;
+    }
+
+    /**
+     * Meters a call that has arrived at a port. A node reads and writes there only if it runs
+     * 0.3.0, and forwards for a client; it then leaves the counting to this node.
+     */
+    KvService ofCaller(
+            String protocol,
+            KvCaller caller,
+            KvMethod<?, ?> method,
+            boolean forwards,
+            KvService service) {
+        if (caller.history().isPresent()
+                && method.needs() != KvRole.READ
+                && method.needs() != KvRole.WRITE) {
+            return service;
+        }
+        return new MeteredCalls(
+                service,
+                meters.ofNative(),
+                () -> Requester.of(caller, gate.access().identify(caller), protocol),
+                forwards ? forwarding : () -> MeteredCalls.Routing.REDIRECTS);
+    }
+
+    /** Meters the calls of a front end, unless it meters its clients' requests itself. */
+    KvService ofFrontEnd(String protocol, KvService service) {
+        Requester unknown = new Requester("", "", protocol, "");
+        return meters.has(protocol)
+                ? service
+                : new MeteredCalls(service, meters.ofNative(), () -> unknown, forwarding);
+    }
+
+    Meters meters() {
+        return meters;
+    }
+
+    private MeteredCalls.Routing forwardingRoute() {
+        boolean isOld =
+                group.database()
+                        .redirectsTo()
+                        .filter(leader -> !group.peerForwarding().reaches(leader.id()))
+                        .isPresent();
+        return isOld ? MeteredCalls.Routing.FORWARDS_TO_OLD_LEADER : MeteredCalls.Routing.FORWARDS;
+    }
+}

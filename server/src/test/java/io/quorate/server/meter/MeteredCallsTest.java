@@ -1,0 +1,58 @@
+package io.quorate.server.meter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Member;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.meter.CommandMeter;
+import io.quorate.kv.protocol.meter.RequestMeter;
+import io.quorate.kv.protocol.meter.RequestOutcome;
+import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.Put;
+import io.quorate.kv.v1.WriteReply;
+import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.kv.Failures;
+import io.quorate.server.kv.MethodTable;
+import io.quorate.server.meter.MeteredCalls.Routing;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MeteredCallsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "FORWARDS, '', 0, OK",
+        "FORWARDS, CONFLICT, 0, CONFLICT",
+        "FORWARDS, PERMISSION_DENIED, 0, REJECTED",
+        "FORWARDS, NOT_LEADER, 2, REFUSED",
+        "REDIRECTS, NOT_LEADER, 2, REDIRECTED",
+        "REDIRECTS, NOT_LEADER, 0, REFUSED",
+        "FORWARDS_TO_OLD_LEADER, '', 0, FORWARDED",
+        "FORWARDS_TO_OLD_LEADER, OUTCOME_UNKNOWN, 0, UNKNOWN"
+    })
+    void writeCountsOnceAsItsClientSeesIt(
+            Routing routing, String code, int leader, RequestOutcome expected) {
+        MethodTable table = new MethodTable(new Failures(Member::clientAddress));
+        KvFailure failure =
+                KvFailure.answer(ErrorDetail.newBuilder().setCode(code).setLeader(leader).build());
+        table.onCall(
+                KvMethod.WRITE,
+                request ->
+                        code.isEmpty()
+                                ? CompletableFuture.completedFuture(WriteReply.getDefaultInstance())
+                                : CompletableFuture.failedFuture(failure));
+        RequestMeter meter = new RequestMeter(Meters.NATIVE, RequestMeter.Host.NONE);
+
+        new MeteredCalls(table, meter, () -> new Requester("", "", "grpc", ""), () -> routing)
+                .call(
+                        KvMethod.WRITE,
+                        WriteRequest.newBuilder().setPut(Put.getDefaultInstance()).build());
+
+        assertThat(meter.commands()).extracting(CommandMeter::name).containsExactly("Put");
+        assertThat(meter.command("Put").times().count()).isEqualTo(1);
+        assertThat(meter.command("Put").count(expected)).isEqualTo(1);
+    }
+}
