@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
@@ -54,7 +55,7 @@ record MetricReference(String scrape) {
             // The series of a command appear with its first request.
             try (KvClient client =
                     KvClient.create(KvClientConfig.of(List.of(node.clientAddress())))) {
-                client.status(false).join();
+                client.ping(Bytes.EMPTY).join();
             }
             URI metrics = URI.create("http://" + node.httpAddress().orElseThrow() + "/metrics");
             try (InputStream reply = metrics.toURL().openStream()) {

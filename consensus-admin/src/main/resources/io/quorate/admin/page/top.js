@@ -47,7 +47,7 @@ function stored(keys) {
 }
 
 const loads = (title, subject, all, name) => table(title, [subject, "per s", "errors", "time"], all,
-  load => [name(load), load.perSecond < 0.1 ? "< 0.1" : short(load.perSecond < 10 ? load.perSecond : Math.round(load.perSecond)), short(load.errors), micros(load.meanMicros)]);
+  load => [name(load), rate(load.perSecond), short(load.errors), micros(load.meanMicros)]);
 
 function table(title, headers, items, cells, tone = null) {
   return items.length === 0 ? null : element("table", { class: tone },
@@ -66,5 +66,7 @@ const protocol = subject => PROTOCOLS[subject.protocol] ?? subject.protocol;
 const place = subject => [protocol(subject), subject.scope].filter(Boolean).join(" ");
 
 const client = subject => [[subject.user, subject.address].filter(Boolean).join("@"), subject.client].filter(Boolean).join(" named ");
+
+const rate = value => value < 0.1 ? "< 0.1" : value < 10 ? value.toFixed(1) : short(Math.round(value));
 
 const micros = value => value >= 1e6 ? `${(value / 1e6).toFixed(1)} s` : `${(value / 1e3).toFixed(value < 1e4 ? 1 : 0)} ms`;

@@ -2,7 +2,6 @@ package io.quorate.server.frontend;
 
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.server.access.Gate;
@@ -10,11 +9,16 @@ import io.quorate.server.group.KvGroup;
 import io.quorate.server.meter.MeteredCalls;
 import io.quorate.server.meter.Meters;
 import jakarta.inject.Singleton;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Decides which calls of the native protocol are requests of clients, and meters those. */
 @Singleton
 final class NativeMetering {
+
+    /** What nodes ask each other, and what looks at the meters. */
+    private static final Set<KvMethod<?, ?>> UNMETERED =
+            Set.of(KvMethod.STATUS, KvMethod.DIGESTS, KvMethod.STATE, KvMethod.TOP);
 
     private final Meters meters;
     private final Gate gate;
@@ -37,9 +41,7 @@ final class NativeMetering {
             KvMethod<?, ?> method,
             boolean forwards,
             KvService service) {
-        if (caller.history().isPresent()
-                && method.needs() != KvRole.READ
-                && method.needs() != KvRole.WRITE) {
+        if (UNMETERED.contains(method)) {
             return service;
         }
         return new MeteredCalls(

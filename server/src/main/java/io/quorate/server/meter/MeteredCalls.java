@@ -37,9 +37,8 @@ public record MeteredCalls(
         if (method == KvMethod.WRITE) {
             return RequestKind.WRITE;
         }
-        if (method == KvMethod.LOGIN
-                || method == KvMethod.TOP
-                || (method.isStream() && method != KvMethod.RANGE_STREAM)) {
+        if (method == KvMethod.LOGIN || (method.isStream() && method != KvMethod.RANGE_STREAM)) {
+
             return RequestKind.WAIT;
         }
         return method.needs() == KvRole.READ ? RequestKind.READ : RequestKind.OTHER;

@@ -17,6 +17,7 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.v1.TopRequest;
 import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
 import io.quorate.server.users.Callers;
@@ -237,6 +238,9 @@ class GateTest {
         Notes watch = watch(gate, nobody);
         assertThat(service.call(KvMethod.STATUS, KvMethod.STATUS.request())).isCompleted();
         assertThat(write).isNotDone();
+        assertThat(service.call(KvMethod.TOP, KvMethod.TOP.request())).isCompleted();
+        assertThat(service.call(KvMethod.TOP, TopRequest.newBuilder().setWithKeys(true).build()))
+                .isNotDone();
 
         users[0] = new UserIndex(UserTable.newBuilder().setLoginRequired(true).build());
         confirmed.complete(null);

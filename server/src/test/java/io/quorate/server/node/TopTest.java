@@ -136,10 +136,8 @@ class TopTest {
                     .anyMatch(load -> load.getSubject().getUser().equals("tenant"));
             assertThat(top.getCommandsList())
                     .as("the nodes' own calls")
-                    .noneMatch(
-                            load ->
-                                    List.of("Query", "ProgramCall", "Write")
-                                            .contains(load.getSubject().getCommand()));
+                    .extracting(load -> load.getSubject().getCommand())
+                    .isSubsetOf("Put", "GetUsers", "SetUsers", "OpenSession", "EndSession");
             assertThat(top.toString()).doesNotContain("hidden-value");
             assertThat(page(nodes.node(3), "/top", "reader")).contains("hidden-key", "tenant");
 
