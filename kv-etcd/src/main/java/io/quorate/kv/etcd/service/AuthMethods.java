@@ -266,6 +266,13 @@ final class AuthMethods {
                     Code.FAILED_PRECONDITION,
                     "a users file requires a login; restart 'quorate serve' without the setting server.users");
         }
+        if (users.user(AccessControl.DEFAULT_USER)
+                .filter(user -> user.getDisabled() || !user.getAnyPassword())
+                .isPresent()) {
+            throw EtcdException.ofServer(
+                    Code.FAILED_PRECONDITION,
+                    "the user 'default' requires a login; change it with 'quorate user'");
+        }
         users.setLoginRequired(false);
     }
 

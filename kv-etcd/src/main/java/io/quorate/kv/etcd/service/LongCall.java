@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.store.Failures;
 import io.quorate.kv.etcd.store.SpooledReply;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -70,10 +71,6 @@ abstract class LongCall implements CallListener {
         return call.requiresLeader();
     }
 
-    final boolean hasGivenUp() {
-        return ended || call.hasGivenUp();
-    }
-
     final void request(int count) {
         call.request(count);
     }
@@ -125,13 +122,14 @@ abstract class LongCall implements CallListener {
             step.cancel(false);
         }
         step.whenComplete(
-                (value, failure) -> {
-                    if (failure == null) {
-                        next.accept(value);
-                    } else {
-                        fail(EtcdException.of(failure));
-                    }
-                });
+                Failures.reporting(
+                        (value, failure) -> {
+                            if (failure == null) {
+                                next.accept(value);
+                            } else {
+                                fail(EtcdException.of(failure));
+                            }
+                        }));
     }
 
     final void complete() {

@@ -209,4 +209,12 @@ class TenantsTest {
         assertThat(call("root", "RoleDelete", "role:'r'")).contains("other protocols");
         assertThat(users.table.getPolicies(0).getGrantsList()).containsExactly(redis);
     }
+
+    @Test
+    void userDefaultNeitherOpensNorStaysClosedInSilence() {
+        users.put("default", "");
+        assertThat(call("root", "AuthDisable", "")).contains("'default' requires a login");
+        assertThat(call("root", "UserDelete", "name:'default'"))
+                .contains("all callers without credentials");
+    }
 }
