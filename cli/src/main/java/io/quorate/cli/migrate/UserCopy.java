@@ -131,7 +131,7 @@ final class UserCopy {
 
     private Optional<String> add(SourceUsers.User user, UserEditor editor) {
         StoredUser rights = user.rights();
-        Optional<String> problem = problem(rights);
+        Optional<String> problem = problem(rights, editor);
         Optional<StoredUser> existing = editor.user(rights.getName());
         if (problem.isEmpty() && existing.isEmpty()) {
             Secrets secrets = Passwords.newSecrets();
@@ -147,17 +147,23 @@ final class UserCopy {
                                 .map(own -> "the cluster has another user of this name"));
     }
 
-    private Optional<String> problem(StoredUser user) {
+    private Optional<String> problem(StoredUser user, UserEditor editor) {
         if (user.getName().equals(AccessControl.DEFAULT_USER)) {
             return Optional.of("it stands for all callers without credentials, in all protocols");
         }
-        if (user.getAnyPassword() && !user.getDisabled() && !isClusterOpen) {
+        if (user.getAnyPassword() && !user.getDisabled() && !isOpen(editor)) {
             return Optional.of("it needs no password, and so would open the cluster to all");
         }
         return user.getPoliciesList().stream()
                 .filter(name -> !policies.contains(name) && !name.equals(Rights.ROOT_POLICY))
                 .findFirst()
                 .map(name -> "its policy " + Grants.quote(Bytes.utf8(name)) + " was not copied");
+    }
+
+    private boolean isOpen(UserEditor users) {
+        return isClusterOpen
+                && !users.original().getLoginRequired()
+                && users.user(AccessControl.DEFAULT_USER).isEmpty();
     }
 
     private static boolean isSame(SourceUsers.User user, StoredUser own) {

@@ -33,7 +33,7 @@ class UserCopyTest {
     }
 
     private UserCopy copy(List<Policy> policies, List<SourceUsers.User> users) {
-        UserCopy copy = new UserCopy(() -> table, this::write, false);
+        UserCopy copy = new UserCopy(() -> table, this::write, true);
         copy.run(new SourceUsers(users, policies, List.of(), List.of()));
         return copy;
     }
@@ -79,6 +79,7 @@ class UserCopyTest {
 
     @Test
     void namesWhatWouldChangeOrOpenTheCluster() {
+        table = table.toBuilder().setLoginRequired(true).build();
         copy(reading(""), user("old"));
         UserTable before = table;
         UserCopy copy =
