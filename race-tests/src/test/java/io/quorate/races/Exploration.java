@@ -136,12 +136,16 @@ final class Exploration {
 
     /** Has Lincheck repeat the last run, and list its steps. */
     private static String traceOf(InvocationResult result, ControlledThreads threads) {
-        return Objects.toString(
-                StrategyKt.verify(
-                        threads,
-                        ExecutionScenarioKt.emptyScenario(),
-                        result,
-                        new NoExceptionVerifier()),
-                "");
+        try {
+            return Objects.toString(
+                    StrategyKt.verify(
+                            threads,
+                            ExecutionScenarioKt.emptyScenario(),
+                            result,
+                            new NoExceptionVerifier()),
+                    "");
+        } catch (OutOfMemoryError tooLong) {
+            return "The list of its steps does not fit into memory.";
+        }
     }
 }

@@ -8,6 +8,9 @@ import java.util.concurrent.Executor;
  */
 public final class TaskQueue implements Executor {
 
+    /** Lincheck would take many minutes to notice a task that keeps scheduling itself. */
+    private static final int TASKS_MAX = 200;
+
     private static final class Node {
         Runnable task;
         Node next;
@@ -15,9 +18,11 @@ public final class TaskQueue implements Executor {
 
     private Node head = new Node();
     private Node tail = head;
+    private int tasks;
 
     @Override
     public synchronized void execute(Runnable task) {
+        Schedules.check(++tasks <= TASKS_MAX, "the tasks come to an end");
         tail.task = task;
         tail.next = new Node();
         tail = tail.next;

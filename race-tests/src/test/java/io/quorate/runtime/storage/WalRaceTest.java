@@ -104,11 +104,16 @@ class WalRaceTest {
                 });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = CommitLane.class,
-                    right = "void fail(String why) { synchronized (this) {",
-                    wrong = "void fail(String why) { {"))
+    @RaceTest({
+        @Planted(
+                in = CommitLane.class,
+                right = "void fail(String why) { synchronized (this) {",
+                wrong = "void fail(String why) { {"),
+        @Planted(
+                in = CommitLane.class,
+                right = "synchronized (this) { ConsensusError failed = failure;",
+                wrong = "ConsensusError failed = failure; synchronized (this) {")
+    })
     void aFailedSyncIsReportedOnceAndNothingAfterIt() {
         explore(
                 15,

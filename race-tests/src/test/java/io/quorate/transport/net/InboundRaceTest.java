@@ -41,6 +41,40 @@ class InboundRaceTest {
         explore(150, () -> deliverDuring(listeners -> listeners.close(Long.MAX_VALUE)));
     }
 
+    @RaceTest(
+            @Planted(
+                    in = Listening.class,
+                    right = "notifyAll();",
+                    wrong = "if (inside.isEmpty()) { notifyAll(); }"))
+    void aListenerThatRemovesItselfAwaitsItsOtherChannel() {
+        explore(
+                40,
+                () -> {
+                    Listeners listeners = new Listeners();
+                    AtomicBoolean isRemoved = new AtomicBoolean();
+                    listeners.listen(
+                            0,
+                            (channel, envelope) -> {
+                                check(!isRemoved.get(), "it listens");
+                                if (channel == Channel.MESSAGES) {
+                                    listeners.unlisten(0);
+                                    isRemoved.set(true);
+                                }
+                            });
+                    concurrently(
+                            () ->
+                                    listeners.deliver(
+                                            Channel.MESSAGES,
+                                            BATCH,
+                                            null,
+                                            () -> true,
+                                            envelope -> {}),
+                            () ->
+                                    listeners.deliver(
+                                            Channel.BULK, BATCH, null, () -> true, envelope -> {}));
+                });
+    }
+
     private static void deliverDuring(Consumer<Listeners> removal) throws InterruptedException {
         Listeners listeners = new Listeners();
         AtomicBoolean isRemoved = new AtomicBoolean();
