@@ -3,6 +3,7 @@ package io.quorate.fuzz;
 import io.quorate.cli.kv.ImportParsers;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /** What the command reads from files and lines: exports, transactions and the shell's words. */
 class ImportsFuzzTest extends CombinedTarget {
@@ -28,5 +29,10 @@ class ImportsFuzzTest extends CombinedTarget {
                 "\\x",
                 "\uFEFF",
                 "-999999999-01-01T00:00:00Z");
+    }
+
+    @Test
+    void wrongValuesGiveResultsOrCleanRefusals() throws Exception {
+        WrongValues.check(this, seeds());
     }
 }

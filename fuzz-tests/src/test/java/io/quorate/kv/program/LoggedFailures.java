@@ -1,5 +1,6 @@
 package io.quorate.kv.program;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.AppenderBase;
@@ -49,6 +50,8 @@ public final class LoggedFailures {
     /** Returns the result of an action, or throws if this thread logs an exception meanwhile. */
     public static boolean forbidDuring(BooleanSupplier action) {
         var root = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger("ROOT");
+        Level level = root.getLevel();
+        root.setLevel(Level.WARN);
         FIRST.remove();
         OF_FRONT_ENDS.start();
         root.addAppender(OF_FRONT_ENDS);
@@ -60,6 +63,7 @@ public final class LoggedFailures {
             }
             return result;
         } finally {
+            root.setLevel(level);
             root.detachAppender(OF_FRONT_ENDS);
             Logger.getLogger("").removeHandler(OF_STATE_MACHINE);
         }

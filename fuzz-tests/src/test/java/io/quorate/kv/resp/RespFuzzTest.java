@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.fuzz.FuzzTarget;
+import io.quorate.fuzz.WrongValues;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.Cost;
 import io.quorate.kv.program.LoggedFailures;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /**
  * RESP on the wire. The first byte of an input says who reads the rest:
@@ -114,6 +116,11 @@ class RespFuzzTest extends FuzzTarget {
     @Override
     protected Duration timeMax() {
         return Duration.ofSeconds(15);
+    }
+
+    @Test
+    void wrongValuesGiveResultsOrCleanRefusals() throws Exception {
+        WrongValues.check(this, seeds().stream().filter(seed -> seed[0] != CLIENTS).toList());
     }
 
     @Override

@@ -38,6 +38,9 @@ public final class ConfigParsers {
             data_dir = "data"
             """;
 
+    private static final String INLINE_MEMBERS =
+            "cluster.members = [{id = 1, address = \"localhost:7001\"}]";
+
     private static final String NUMBERED_REPLICAS =
             """
             [consensus]
@@ -72,6 +75,7 @@ public final class ConfigParsers {
                         () ->
                                 Parts.texts(
                                         "0" + OWN,
+                                        "0" + INLINE_MEMBERS,
                                         "1" + NUMBERED_REPLICAS,
                                         "0" + REPLICA_ENDPOINTS,
                                         "1" + INITIAL_MEMBERS),
