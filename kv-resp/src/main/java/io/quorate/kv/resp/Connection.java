@@ -18,6 +18,7 @@ import io.quorate.kv.protocol.Overload;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Pipeline;
 import io.quorate.kv.resp.command.Client;
+import io.quorate.kv.resp.command.Server;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.subscriber.Frame;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,7 +104,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     }
 
     /** Sends the error for too many connections, and closes the connection. */
-    static void refuse(Channel channel) {
+    static void refuse(Channel channel, Server server) {
+        server.statistics().countRejectedConnection();
         channel.writeAndFlush(
                         Unpooled.copiedBuffer("-ERR max number of clients reached\r\n", ISO_8859_1))
                 .addListener(ChannelFutureListener.CLOSE);
@@ -110,6 +113,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
+        client.server().statistics().countInput(((ByteBuf) message).readableBytes());
         input.add((ByteBuf) message);
         if (heldBack) {
             client.markActive();
@@ -119,6 +123,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
             input.release();
         }
         advance();
+    }
+
+    @Override
+    public void append(Supplier<Job> job) {
+        if (!ended) {
+            pipeline.add(job.get());
+            advance();
+        }
     }
 
     @Override
@@ -184,7 +196,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     }
 
     private boolean isWaitingForNode() {
-        return !pipeline.isEmpty() || client.isSubscribed();
+        return !pipeline.isEmpty() || client.isListening();
     }
 
     private void evict() {
@@ -232,6 +244,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     @Override
     public boolean isResp3() {
         return client.isResp3();
+    }
+
+    @Override
+    public boolean mayReceive(Bytes name, Bytes payload) {
+        return client.mayReceive(name, payload);
     }
 
     @Override
@@ -296,6 +313,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
             close();
             return false;
         }
+        client.server().statistics().countOutput(out.readableBytes());
         int size = Math.max(WRITE_BYTES_MIN, out.readableBytes());
         unreadBytes += size;
         channel.writeAndFlush(out).addListener(written -> sent(size));

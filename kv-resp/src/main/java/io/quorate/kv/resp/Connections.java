@@ -60,6 +60,7 @@ final class Connections {
                         new Tracking(budget.buffers().bytesMax() / 2));
         enrolment.start(List.of(counts, waiters));
         listen(loopOfWaiters, waiters);
+        listeners.add(node.listen(RespProgram.NAME, server.statistics()));
     }
 
     Server server() {
@@ -76,7 +77,7 @@ final class Connections {
                                         .addLast(
                                                 new Connection(
                                                         client, loop, budget.limits(), memory)),
-                        () -> Connection.refuse(channel));
+                        () -> Connection.refuse(channel, server));
     }
 
     private Loop addLoop(EventExecutor executor) {

@@ -119,7 +119,7 @@ final class RespFrontEnd implements KvFrontEnd {
         protected void initChannel(Channel channel) {
             tls.ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
             if (!AcceptedConnections.permit(channel).admit()) {
-                Connection.refuse(channel);
+                Connection.refuse(channel, server);
                 return;
             }
             connections.serve(channel, channel.eventLoop());

@@ -379,7 +379,8 @@ class BlockingTest {
         worker.ask("auth w", "blpop k 0");
         node.tokens.put("w", KvRole.READ);
         worker.idle(1);
-        assertThat(worker.replies()).isEqualTo("-NOPERM blpop");
+        assertThat(worker.replies())
+                .isEqualTo("-NOPERM blpop needs the role write, and default has read");
     }
 
     @Test

@@ -29,13 +29,17 @@ class ConnectionTest {
         for (String request : List.of("get k", "ping", "hello 3", "info", "watch k")) {
             assertThat(client.ask(request)).startsWith("-NOAUTH");
         }
-        assertThat(client.ask("auth r", "get k", "getex k")).isEqualTo("+OK $-1 -NOPERM getex");
-        assertThat(client.ask("multi", "del k", "exec")).startsWith("+OK -NOPERM del -EXECABORT");
+        assertThat(client.ask("auth r", "get k", "getex k"))
+                .isEqualTo("+OK $-1 -NOPERM getex needs the role write, and default has read");
+        assertThat(client.ask("multi", "del k", "exec"))
+                .startsWith(
+                        "+OK -NOPERM del needs the role write, and default has read -EXECABORT");
         assertThat(client.ask("hello 2 auth default w", "incr k", "client kill id 2"))
-                .endsWith(":1 -NOPERM client|kill");
+                .endsWith(":1 -NOPERM client|kill needs the role admin, and default has write");
         assertThat(client.ask("auth wrong", "incr k")).startsWith("-WRONGPASS").endsWith(":2");
         assertThat(client.ask("incr k", "auth r", "incr k", "reset", "get k"))
-                .startsWith(":3 +OK -NOPERM incr +RESET -NOAUTH");
+                .startsWith(
+                        ":3 +OK -NOPERM incr needs the role write, and default has read +RESET -NOAUTH");
     }
 
     @Test
@@ -43,7 +47,8 @@ class ConnectionTest {
         node.tokens.putAll(Map.of("r", KvRole.READ, "w", KvRole.WRITE));
         client.ask("auth w", "multi", "incr k");
         node.tokens.put("w", KvRole.READ);
-        assertThat(client.ask("exec", "get k")).isEqualTo("-NOPERM incr $-1");
+        assertThat(client.ask("exec", "get k"))
+                .isEqualTo("-NOPERM incr needs the role write, and default has read $-1");
         node.tokens.remove("w");
         assertThat(client.ask("get k")).startsWith("-NOAUTH");
     }

@@ -52,7 +52,11 @@ class EquivalentRunsTest {
             KvOutcome outcome =
                     together.node.run(List.of(Bytes.wrap(unit.encode())), Optional.empty());
 
-            assertThat(UnitResult.decode(((KvOutcome.Replied) outcome).reply()).get(0).replies())
+            assertThat(
+                            UnitResult.decode(((KvOutcome.Replied) outcome).reply())
+                                    .get(0)
+                                    .replies()
+                                    .subList(0, replies.size()))
                     .isEqualTo(replies);
             together.node.tick(700);
             client.node.tick(700);

@@ -66,7 +66,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A node around the real state machine, with a clock and faults that tests control. */
-public final class FakeNode implements KvNode, KvService {
+public class FakeNode implements KvNode, KvService {
 
     private static final MemoryKvStoreProvider STORES = new MemoryKvStoreProvider();
 
@@ -206,7 +206,10 @@ public final class FakeNode implements KvNode, KvService {
 
         @Override
         public void onEvents(long position, List<Bytes> emitted) {
-            emitted.forEach(event -> events.add(Event.decode(event)));
+            emitted.stream()
+                    .map(Event::decode)
+                    .filter(event -> !(event instanceof Event.Expired))
+                    .forEach(events::add);
             pass(listener -> listener.onEvents(position, emitted));
         }
 
@@ -443,7 +446,7 @@ public final class FakeNode implements KvNode, KvService {
         setCallLimits(callLimits.within(bytes));
     }
 
-    public void setCallLimits(CallLimits limits) {
+    public final void setCallLimits(CallLimits limits) {
         callLimits = limits;
         store.programs().setQueryLimits(limits);
     }

@@ -229,7 +229,7 @@ class PubSubTest {
         node.tokens.putAll(Map.of("r", KvRole.READ, "w", KvRole.WRITE));
         assertThat(second.ask("subscribe a")).startsWith("-NOAUTH");
         assertThat(subscriber.ask("auth r", "publish a 1", "subscribe a"))
-                .startsWith("+OK -NOPERM publish *3");
+                .startsWith("+OK -NOPERM publish needs the role write, and default has read *3");
         subscriber.idle(100);
         subscriber.reads = false;
         publisher.ask("auth w", "publish a 1");

@@ -41,6 +41,10 @@ public final class TestFrontEnd {
         this(new FakeNode(), callBytesMax, bufferBytes);
     }
 
+    TestFrontEnd(FakeNode node) {
+        this(node, CallLimits.DEFAULT.bytesMax(), BUFFER_BYTES);
+    }
+
     private TestFrontEnd(FakeNode node, int callBytesMax, int bufferBytes) {
         this.buffers = new BufferLimit(bufferBytes, loop.eventLoop().ticker()::nanoTime);
         ClientBudget budget =
@@ -137,6 +141,11 @@ public final class TestFrontEnd {
                 sent.release();
             }
             return text.toString().replace("\r\n", " ").strip();
+        }
+
+        public void close() {
+            channel.close();
+            replies();
         }
 
         void idle(int seconds) {

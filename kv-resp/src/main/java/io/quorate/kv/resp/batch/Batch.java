@@ -2,6 +2,7 @@ package io.quorate.kv.resp.batch;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.kv.protocol.batch.BatchedWrite;
+import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.program.data.Access;
@@ -88,6 +89,7 @@ final class Batch implements BatchedWrite {
             List<Job> own = formerJobs.subList(start, share.end());
             start = share.end();
             if (share.pipeline().isAbandoned()) {
+                own.forEach(job -> job.onFailure(RequestOutcome.REFUSED));
                 own.forEach(job -> job.refuse(RespError.outage(DROPPED)));
                 share.pipeline().resume();
             } else {
@@ -141,12 +143,14 @@ final class Batch implements BatchedWrite {
         resume();
     }
 
-    void refuse(RespError error) {
+    void refuse(RespError error, RequestOutcome outcome) {
+        jobs.forEach(job -> job.onFailure(outcome));
         jobs.forEach(job -> job.refuse(error));
         resume();
     }
 
     void abandon() {
+        jobs.forEach(job -> job.onFailure(RequestOutcome.UNKNOWN));
         shares.forEach(share -> share.pipeline().abandon());
     }
 

@@ -7,6 +7,7 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.batch.BatchPacer;
 import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.protocol.batch.ProgramCalls;
+import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.wire.RespError;
@@ -119,7 +120,7 @@ final class Batcher {
             while (!waiting.isEmpty()) {
                 queued.add(gather(Integer.MAX_VALUE));
             }
-            queued.forEach(each -> each.refuse(error));
+            queued.forEach(each -> each.refuse(error, RequestOutcome.REFUSED));
         }
         if (why.getOutcomeUnknown()) {
             LOG.warn(
@@ -130,7 +131,8 @@ final class Batcher {
         } else if (mayBeDueToOneJob(why) && batch.size() > 1) {
             batch.split();
         } else {
-            batch.refuse(error);
+            boolean isInvalid = why.getCode().startsWith(KvErrorCode.INVALID);
+            batch.refuse(error, isInvalid ? RequestOutcome.INVALID : RequestOutcome.REFUSED);
         }
     }
 

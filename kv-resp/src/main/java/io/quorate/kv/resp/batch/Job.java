@@ -2,6 +2,7 @@ package io.quorate.kv.resp.batch;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.kv.resp.program.LargeUnit;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
@@ -20,6 +21,27 @@ import org.jspecify.annotations.Nullable;
 
 /** One client request, from its decoding until its reply is sent. */
 public final class Job {
+
+    /** Hears how a client's request goes. It is called on the connection's event loop. */
+    public interface Observer {
+
+        /**
+         * The program has run the unit. This is reported even if the client has gone.
+         *
+         * @param replies of its steps; none if they are large
+         * @param report an encoded {@code UnitReport}, if there is one
+         */
+        void onResult(List<Bytes> replies, @Nullable Bytes report);
+
+        /** The call has failed. After {@code UNKNOWN}, no reply follows. */
+        void onFailure(RequestOutcome outcome);
+
+        /** The request has blocked until other clients acted, or its timeout passed. */
+        void onWaited();
+
+        /** The reply is being sent, or dropped if it is silenced. */
+        void onReply(Bytes start, long bytes);
+    }
 
     private static final byte[] NO_UNIT = {};
 
@@ -47,6 +69,8 @@ public final class Job {
     private int heldBytes;
     private int batchSizeMax = Integer.MAX_VALUE;
     private int parts;
+    private int steps;
+    private @Nullable Observer observer;
     private @Nullable Function<List<List<Bytes>>, List<Bytes>> onAttached;
     private @Nullable Bytes reply;
 
@@ -65,6 +89,7 @@ public final class Job {
     public static Job of(Access access, Unit unit, Function<UnitResult, Bytes> onResult) {
         Job job = new Job(access, unit.encode(), onResult);
         job.needsVersion = unit.needsVersion();
+        job.steps = unit.steps().size();
         for (Unit.Step step : unit.steps()) {
             job.parts += step.request().size();
         }
@@ -131,6 +156,41 @@ public final class Job {
     public Job enclosed(Consumer<Bytes> onLast) {
         onClosingReply = onLast;
         return this;
+    }
+
+    public Job observedBy(Observer watcher) {
+        observer = watcher;
+        return this;
+    }
+
+    /** Says that the job's time was spent waiting for other clients. */
+    public void markWaited() {
+        if (observer != null) {
+            observer.onWaited();
+        }
+    }
+
+    void onFailure(RequestOutcome outcome) {
+        if (observer != null) {
+            observer.onFailure(outcome);
+        }
+    }
+
+    void onSent() {
+        if (observer != null && pieces != null && !pieces.isEmpty()) {
+            observer.onReply(pieces.get(0), pieces.stream().mapToLong(Bytes::size).sum());
+        } else if (observer != null && reply != null) {
+            observer.onReply(reply, reply.size());
+        }
+    }
+
+    /** Passes on the report that may follow the replies of the steps, and returns those. */
+    private <R> List<R> withoutReport(List<R> all, Function<R, Bytes> join, List<Bytes> shown) {
+        boolean hasReport = all.size() > steps;
+        if (observer != null) {
+            observer.onResult(shown, hasReport ? join.apply(all.get(steps)) : null);
+        }
+        return hasReport ? all.subList(0, steps) : all;
     }
 
     private <R> List<R> ofClient(List<R> replies, Function<R, Bytes> join) {
@@ -222,11 +282,12 @@ public final class Job {
         return access;
     }
 
-    byte[] unit() {
+    /** The encoded unit; empty if the program has nothing to do. */
+    public byte[] unit() {
         return unit;
     }
 
-    boolean writes() {
+    public boolean writes() {
         return writes;
     }
 
@@ -244,7 +305,8 @@ public final class Job {
 
     /** Takes the replies of a {@link LargeUnit} that has run. */
     void attach(List<List<Bytes>> all) {
-        List<List<Bytes>> replies = ofClient(all, Pieces::join);
+        List<List<Bytes>> replies =
+                ofClient(withoutReport(all, Pieces::join, List.of()), Pieces::join);
         if (onAttached != null) {
             pieces = onAttached.apply(replies);
             reply = Bytes.EMPTY;
@@ -310,7 +372,12 @@ public final class Job {
                             onResult.apply(
                                     new UnitResult(
                                             result.kind(),
-                                            ofClient(result.replies(), Function.identity())));
+                                            ofClient(
+                                                    withoutReport(
+                                                            result.replies(),
+                                                            Function.identity(),
+                                                            result.replies()),
+                                                    Function.identity())));
             case WATCH_FAILED ->
                     reply =
                             needsVersion && result.replies().isEmpty()

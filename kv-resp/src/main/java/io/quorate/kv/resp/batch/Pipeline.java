@@ -100,6 +100,7 @@ public final class Pipeline {
         patience.endWait();
         Job answered = jobs.removeFirst();
         bytes -= answered.bytes();
+        answered.onSent();
         return answered.withTrailer(reply);
     }
 

@@ -214,6 +214,9 @@ final class Retries {
     private void send(
             Waiter waiter, Access access, List<Request> steps, Consumer<List<Bytes>> onReplies) {
         waiter.enter(Waiter.State.TRYING);
+        if (waiters.refuses(waiter)) {
+            return;
+        }
         waiter.attempt =
                 DetachedJobs.run(
                         batchers,

@@ -3,6 +3,7 @@ package io.quorate.kv.resp.blocking;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.enrolment.Enrolment;
+import io.quorate.kv.resp.program.blocking.TicketCommands;
 import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.wire.Replies;
 import io.quorate.kv.resp.program.wire.Reply;
@@ -108,6 +109,9 @@ final class Tickets {
         Waiter waiter = ticket.waiter;
         waiter.enter(Waiter.State.TRYING);
         ticket.isCalled = false;
+        if (waiters.refuses(waiter)) {
+            return;
+        }
         write(
                 ticket,
                 waiter.hasWaited ? "resume" : "block",

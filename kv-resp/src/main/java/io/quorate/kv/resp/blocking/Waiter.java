@@ -6,8 +6,10 @@ import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Waiter {
 
     /**
-     * The connection of the blocked client. Both methods are called on the event loop of {@link
+     * The connection of the blocked client. Its methods are called on the event loop of {@link
      * Waiters}.
      */
     public interface Caller {
@@ -27,6 +29,9 @@ public final class Waiter {
          *     client has disconnected
          */
         void answer(Bytes reply, boolean hasWaited, Runnable undo);
+
+        /** Why the client may no longer run its request; empty if it may. */
+        Optional<RespError> refusal();
 
         /** Closes the connection without a reply. */
         void disconnect();

@@ -11,8 +11,10 @@ import io.quorate.kv.resp.event.EventConsumer;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -211,6 +213,23 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
             waiter.hasWaited = true;
             blocked.incrementAndGet();
         }
+    }
+
+    /**
+     * Ends the wait of a client that has lost a right, in place of an attempt. What it was handed
+     * meanwhile is taken back. Returns whether that is so.
+     */
+    boolean refuses(Waiter waiter) {
+        Optional<RespError> refusal = waiter.caller.refusal();
+        refusal.ifPresent(
+                error ->
+                        enrolment.execute(
+                                () -> {
+                                    if (waiter.state != Waiter.State.DONE) {
+                                        answer(waiter, Reply.of(error));
+                                    }
+                                }));
+        return refusal.isPresent();
     }
 
     private void timeOut(Waiter waiter) {

@@ -6,8 +6,9 @@ import io.quorate.kv.resp.blocking.Waiter;
 import io.quorate.kv.resp.blocking.Waiters;
 import io.quorate.kv.resp.program.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.wire.Reply;
+import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.Optional;
 
 /** The connection's side of a blocking request, which the node's {@link Waiters} run. */
 final class BlockedCall implements Waiter.Caller {
@@ -17,6 +18,8 @@ final class BlockedCall implements Waiter.Caller {
 
     private final Client client;
     private final ClientCommand command;
+    private final int database;
+    private final Request request;
     private final Waiters waiters;
     private final Waiter waiter;
     private final Job job;
@@ -24,6 +27,8 @@ final class BlockedCall implements Waiter.Caller {
     BlockedCall(Client client, ClientCommand command, BlockingRequest request) {
         this.client = client;
         this.command = command;
+        this.database = client.database();
+        this.request = request.request();
         this.waiters = client.server().waiters();
         this.waiter = new Waiter(request, client.database(), client.isResp3(), this);
         this.job =
@@ -40,12 +45,18 @@ final class BlockedCall implements Waiter.Caller {
         client.block(this);
     }
 
-    /** Ends the wait with an error if the client no longer has the role that its command needs. */
-    void checkRole() {
+    /** Ends the wait with an error if the client may no longer run its request. */
+    void checkRights() {
+        refusal().ifPresent(error -> interrupt(Reply.of(error)));
+    }
+
+    @Override
+    public Optional<RespError> refusal() {
         try {
-            command.role().ifPresent(role -> client.identity().require(role, command.name()));
+            Authorization.require(client, client.identity().current(), command, database, request);
+            return Optional.empty();
         } catch (RespError e) {
-            interrupt(Reply.of(e));
+            return Optional.of(e);
         }
     }
 
@@ -64,12 +75,15 @@ final class BlockedCall implements Waiter.Caller {
 
     @Override
     public void answer(Bytes reply, boolean hasWaited, Runnable undo) {
-        execute(
+        client.execute(
                 () -> {
                     if (client.link().isGone()) {
                         undo.run();
                     } else {
                         job.answer(reply);
+                        if (hasWaited) {
+                            job.markWaited();
+                        }
                         client.unblock(client.habit().after(reply, hasWaited));
                         client.link().advance();
                     }
@@ -78,14 +92,6 @@ final class BlockedCall implements Waiter.Caller {
 
     @Override
     public void disconnect() {
-        execute(client.link()::abandon);
-    }
-
-    private void execute(Runnable task) {
-        try {
-            client.channel().eventLoop().execute(task);
-        } catch (RejectedExecutionException stopped) {
-            // The front end has stopped, and closed all connections.
-        }
+        client.execute(client.link()::abandon);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.kv.resp.command;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.blocking.BlockingRequest;
+import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.wire.Request;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,11 @@ record BlockingCommand(ClientCommand.Replicated data) implements ClientCommand.Q
     @Override
     public Optional<KvRole> role() {
         return data.role();
+    }
+
+    @Override
+    public Access access() {
+        return data.access();
     }
 
     @Override

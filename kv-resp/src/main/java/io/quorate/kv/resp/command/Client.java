@@ -4,9 +4,12 @@ import io.netty.channel.Channel;
 import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Pipeline;
 import io.quorate.kv.resp.blocking.Habit;
+import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.program.data.Access;
@@ -26,9 +29,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,21 +41,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Client {
 
-    /** What a RESP2 client may send while it has subscriptions. */
-    private static final Pattern SUBSCRIBER_COMMANDS =
-            Pattern.compile("[ps]?(un)?subscribe|ping|quit|reset");
-
     /** The handler of a client's connection. */
     public interface Link extends Pipeline.Owner, Subscriber.Output {
         /** Whether the connection is closed, or the client has closed its output. */
         boolean isGone();
-    }
 
-    /** Which replies are sent, as set by CLIENT REPLY. */
-    enum Replies {
-        ON,
-        OFF,
-        SKIP_NEXT
+        /** Adds a job to the pipeline, unless the connection is closed, and advances. */
+        void append(Supplier<Job> job);
     }
 
     private final Server server;
@@ -59,10 +55,12 @@ public final class Client {
     private final Channel channel;
     private final Identity identity;
     private final Transaction transaction;
+    private final Dispatcher dispatcher;
+    private final Monitor monitor = new Monitor(this);
     private final Map<String, String> labels = new ConcurrentHashMap<>();
     private final long connectedNanos;
     private volatile long activeNanos;
-    private volatile String lastCommand = "NULL";
+
     private volatile int database;
     private volatile boolean resp3;
     private volatile boolean evictable = true;
@@ -71,7 +69,7 @@ public final class Client {
     private volatile @Nullable BlockedCall blocked;
     private final LeaderNotices leaderNotices = new LeaderNotices();
     private @Nullable Link link;
-    private Replies replies = Replies.ON;
+
     private Habit habit = Habit.NONE;
     private @Nullable CompletableFuture<?> awaited;
     private boolean quitting;
@@ -80,7 +78,8 @@ public final class Client {
         this.server = server;
         this.id = id;
         this.channel = channel;
-        this.identity = new Identity(server.node(), channel);
+        this.identity = new Identity(server, channel);
+        this.dispatcher = new Dispatcher(this, server);
         this.transaction = new Transaction(server.node().callLimits().bytesMax());
         this.connectedNanos = channel.eventLoop().ticker().nanoTime();
         this.activeNanos = connectedNanos;
@@ -101,6 +100,7 @@ public final class Client {
      */
     public void beginRequests() {
         identity.recheck();
+        dispatcher.beginRequests();
         markActive();
     }
 
@@ -110,53 +110,7 @@ public final class Client {
 
     /** Answers a request, queues it in a transaction, or prepares it for a batch. */
     public Job handle(Request request) {
-        boolean skips = replies == Replies.SKIP_NEXT;
-        if (skips) {
-            replies = Replies.ON;
-        }
-        Job job = start(request);
-        if (!transaction.isOpen() && !lastCommand.startsWith("client|")) {
-            tracker().setCachingCommand(false);
-        }
-        if (!skips && replies == Replies.ON) {
-            return job;
-        }
-        boolean turnsOn = replies == Replies.ON && lastCommand.equals("client|reply");
-        return turnsOn || lastCommand.endsWith("subscribe") ? job : job.silenced();
-    }
-
-    private Job start(Request request) {
-        ClientCommand command;
-        try {
-            command = Commands.of(request);
-            command.role().ifPresent(role -> identity.require(role, command.name()));
-            requireUnrestricted(command.name());
-        } catch (RespError e) {
-            // Close the connection if the input looks like HTTP: a web page could make a browser
-            // send commands in the body of a request.
-            quitting |= request.word(0).equals("post") || request.word(0).equals("host:");
-            boolean aborts =
-                    request.word(0).equals("exec") && (transaction.isOpen() || request.size() > 1);
-            lastCommand = "NULL";
-            return aborts ? abort(e) : refuse(e);
-        }
-        lastCommand = command.name();
-        try {
-            return transaction.isOpen() && command instanceof ClientCommand.Queueable queueable
-                    ? transaction.queue(queueable, request)
-                    : command.start(this, request);
-        } catch (RespError e) {
-            return Job.answered(Reply.of(e));
-        }
-    }
-
-    private void requireUnrestricted(String command) {
-        if (isRestricted() && !SUBSCRIBER_COMMANDS.matcher(command).matches()) {
-            throw new RespError(
-                    "ERR Can't execute '"
-                            + command
-                            + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context");
-        }
+        return dispatcher.handle(request);
     }
 
     /**
@@ -167,29 +121,29 @@ public final class Client {
         return !resp3 && isSubscribed();
     }
 
-    private Job abort(RespError why) {
-        transaction.clear();
-        return Job.answered(
-                Reply.of(
-                        new RespError(
-                                "EXECABORT Transaction discarded because of: "
-                                        + String.valueOf(why.getMessage())
-                                                .replaceFirst("^ERR ", ""))));
-    }
-
     /** Refuses a request, and makes the open transaction fail at EXEC. */
     public Job refuse(RespError error) {
-        transaction.markFailed();
-        return Job.answered(Reply.of(error));
+        return dispatcher.refuse(error, false);
     }
 
     /** Refuses a WATCH, and makes the transaction that it should guard fail at EXEC. */
     public Job refuseWatch(RespError error) {
-        return Job.answered(transaction.watchFailed(error));
+        return dispatcher.refuse(error, true);
     }
 
     public boolean isAuthenticated() {
-        return identity.isKnown();
+        return privileges().rights().isKnown();
+    }
+
+    /** Whether a published message may be delivered to this client at this moment. */
+    public boolean mayReceive(Bytes channel, Bytes payload) {
+        Privileges user = identity.current();
+        return user.rights().isKnown() && user.mayReceive(channel, payload);
+    }
+
+    /** Whether the client waits for messages, or for the lines of MONITOR. */
+    public boolean isListening() {
+        return isSubscribed() || monitor.isOn();
     }
 
     /** Stops accepting requests. The connection closes after the replies to earlier ones. */
@@ -221,6 +175,7 @@ public final class Client {
     /** Ends the subscriptions and the blocking command of a connection that is closing. */
     public void release() {
         subscriber().close();
+        monitor.end();
         tracker().end();
         blockedCall().ifPresent(BlockedCall::cancel);
         blocked = null;
@@ -240,7 +195,7 @@ public final class Client {
      * called every second, since such a client sends no requests that would trigger these checks.
      */
     public void checkWhileWaiting() {
-        boolean getsPushes = isSubscribed() || trackingOptions().isPresent();
+        boolean getsPushes = isListening() || trackingOptions().isPresent();
         if (blocked == null && !getsPushes) {
             return;
         }
@@ -252,12 +207,22 @@ public final class Client {
         if (state == ServingState.NOT_A_MEMBER || state == ServingState.STOPPED) {
             quit();
             link().advance();
-        } else if (getsPushes && !identity.isKnown()) {
-            link().disconnect("its user is no longer known");
+        } else if (getsPushes && !mayKeepListening()) {
+            link().disconnect("its user is no longer known, or has lost the right to listen");
         } else {
-            blockedCall().ifPresent(BlockedCall::checkRole);
+            blockedCall().ifPresent(BlockedCall::checkRights);
             leaderNotices.check(this);
         }
+    }
+
+    private boolean mayKeepListening() {
+        Privileges user = privileges();
+        return user.rights().isKnown()
+                && (!monitor.isOn() || user.isAdmin())
+                && trackingOptions()
+                        .map(options -> TrackingCommands.isPermitted(user, options))
+                        .orElse(true)
+                && PubSubCommands.mayKeep(user, subscriber());
     }
 
     Link link() {
@@ -279,7 +244,7 @@ public final class Client {
 
     /** The job for a command or transaction of this client. */
     Job jobOf(Access access, Unit unit, Function<UnitResult, Bytes> onResult) {
-        Job job = tracker().job(access, unit, onResult);
+        Job job = tracker().job(access, privileges().restrict(unit), onResult);
         CompletableFuture<?> settled = server.whenSettledFor(access, unit.steps());
         if (settled.isDone()) {
             return job;
@@ -319,10 +284,42 @@ public final class Client {
         return habit;
     }
 
-    void setReplies(Replies mode) {
-        if (mode != Replies.SKIP_NEXT || replies != Replies.OFF) {
-            replies = mode;
+    Dispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    Monitor monitor() {
+        return monitor;
+    }
+
+    /** Runs a task on the client's event loop. Thread-safe. */
+    void execute(Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (RejectedExecutionException stopped) {
+            // The front end has stopped, and closed all connections.
         }
+    }
+
+    Privileges privileges() {
+        return identity.privileges();
+    }
+
+    /** This client as a user that it is or was. Thread-safe. */
+    Requester requester(Privileges user) {
+        return new Requester(
+                user.rights().user(),
+                remoteAddress().toString(),
+                RespProgram.NAME,
+                labels.getOrDefault("name", ""));
+    }
+
+    ClientAudit audit() {
+        return audit(privileges());
+    }
+
+    ClientAudit audit(Privileges user) {
+        return new ClientAudit(server.access().audit(), requester(user));
     }
 
     public long idleSeconds() {
@@ -386,11 +383,12 @@ public final class Client {
 
     void reset() {
         transaction.clear();
-        identity.use(Optional.empty());
+        identity.logOut();
+        monitor.end();
         labels.remove("name");
         subscriber().removeAll();
         tracker().end();
-        replies = Replies.ON;
+        dispatcher.setReplies(Dispatcher.Replies.ON);
         database = 0;
         resp3 = false;
         evictable = true;
@@ -429,7 +427,8 @@ public final class Client {
                 // These buffer sizes are not tracked, but client libraries fail if they are
                 // missing.
                 "qbuf=0 qbuf-free=0 argv-mem=0 obl=0 oll=0 omem=0 tot-mem=0",
-                "cmd=" + lastCommand,
+                "cmd=" + dispatcher.lastCommand(),
+                "user=" + AclCommands.wire(identity.current().rights().user()),
                 "redir=" + TrackingCommands.redirect(this),
                 "resp=" + (resp3 ? 3 : 2),
                 "lib-name=" + labels.getOrDefault("lib-name", ""),
@@ -439,6 +438,7 @@ public final class Client {
     private String flags() {
         String flags =
                 (isSubscribed() ? "P" : "")
+                        + (monitor.isOn() ? "O" : "")
                         + (transaction.isOpen() ? "x" : "")
                         + (blocked != null ? "b" : "")
                         + TrackingCommands.letters(this)

@@ -10,16 +10,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A command as the front end sees it. */
 interface ClientCommand extends Command {
 
     Optional<KvRole> ANYBODY = Optional.empty();
+    Optional<KvRole> KNOWN = Optional.of(KvRole.MONITOR);
     Optional<KvRole> READER = Optional.of(KvRole.READ);
     Optional<KvRole> WRITER = Optional.of(KvRole.WRITE);
     Optional<KvRole> ADMIN = Optional.of(KvRole.ADMIN);
 
+    /** The role that it needs. For {@code read} and {@code write}, a grant is enough. */
     Optional<KvRole> role();
+
+    /** How it accesses keys or channels in the program; null if it does not. */
+    default @Nullable Access access() {
+        return null;
+    }
 
     Job start(Client client, Request request);
 
@@ -28,7 +36,7 @@ interface ClientCommand extends Command {
         if (role().isEmpty()) {
             return List.of("no_auth");
         }
-        return role().equals(READER) ? List.of() : List.of("admin");
+        return role().equals(KNOWN) || role().equals(READER) ? List.of() : List.of("admin");
     }
 
     /** A command that MULTI queues. */
@@ -72,7 +80,13 @@ interface ClientCommand extends Command {
 
         @Override
         public Plan plan(Client client, Request request) {
-            return new Plan(Optional.of(access), version, false, UnaryOperator.identity());
+            // A restricted user's keys are counted one by one.
+            boolean scans = name.equals("dbsize") && client.privileges().permit() != null;
+            return new Plan(
+                    Optional.of(scans ? Access.SEARCH : access),
+                    version,
+                    false,
+                    UnaryOperator.identity());
         }
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.kv.resp.command;
 import static io.quorate.kv.resp.command.LocalCommand.admin;
 import static io.quorate.kv.resp.command.LocalCommand.local;
 
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
@@ -37,7 +37,7 @@ final class ClientListCommands {
                 admin("client|kill", -3, ClientListCommands::kill),
                 admin("client|unblock", -3, ClientListCommands::unblock),
                 new ClientCommand.Control(
-                        "client|reply", 3, ClientCommand.READER, ClientListCommands::setReplies),
+                        "client|reply", 3, ClientCommand.KNOWN, ClientListCommands::setReplies),
                 admin("client|no-evict", 3, ClientListCommands::noEvict));
     }
 
@@ -78,13 +78,14 @@ final class ClientListCommands {
 
     private static Job setReplies(Client client, Request request) {
         client.transaction().requireClosed();
-        client.setReplies(
-                switch (request.word(2)) {
-                    case "on" -> Client.Replies.ON;
-                    case "off" -> Client.Replies.OFF;
-                    case "skip" -> Client.Replies.SKIP_NEXT;
-                    default -> throw RespError.syntax();
-                });
+        client.dispatcher()
+                .setReplies(
+                        switch (request.word(2)) {
+                            case "on" -> Dispatcher.Replies.ON;
+                            case "off" -> Dispatcher.Replies.OFF;
+                            case "skip" -> Dispatcher.Replies.SKIP_NEXT;
+                            default -> throw RespError.syntax();
+                        });
         return Job.answered(Reply.OK);
     }
 
@@ -103,19 +104,21 @@ final class ClientListCommands {
                                                 new RespError(
                                                         "UNBLOCKED client unblocked via CLIENT UNBLOCK"))
                                         : target.orElseThrow().newReply().nilArray().bytes()));
+        call.ifPresent(
+                blocked ->
+                        client.audit()
+                                .onAdministration(
+                                        "client|unblock", describe(target.stream().toList())));
         reply.flag(call.isPresent());
     }
 
     /**
-     * CLIENT LIST. A client without the role {@code admin} sees only its own line, which workers of
-     * the RQ job queue need.
+     * CLIENT LIST. A client without the role {@code admin} sees only its own line and those of its
+     * stored user, which the workers of job queues need.
      */
     private static void list(Client client, Request request, Reply reply) {
-        List<Client> listed =
-                new ArrayList<>(
-                        client.identity().has(KvRole.ADMIN)
-                                ? client.server().clients()
-                                : List.of(client));
+        List<Client> listed = new ArrayList<>(client.server().clients());
+        listed.removeIf(each -> !client.privileges().isAdmin() && !isOfSameUser(client, each));
         if (request.size() > 3 && request.word(2).equals("id")) {
             Set<Long> ids =
                     request.from(3).stream().map(Text::requireInteger).collect(Collectors.toSet());
@@ -126,6 +129,14 @@ final class ClientListCommands {
             throw RespError.syntax();
         }
         reply.verbatim(listed.stream().map(Client::describe).collect(Collectors.joining()));
+    }
+
+    /** Whether two connections are one, or belong to one stored user. Thread-safe. */
+    static boolean isOfSameUser(Client one, Client other) {
+        Rights own = one.identity().current().rights();
+        Rights theirs = other.identity().current().rights();
+        return one.equals(other)
+                || (own.isStored() && theirs.isStored() && own.user().equals(theirs.user()));
     }
 
     private static void kill(Client client, Request request, Reply reply) {
@@ -140,10 +151,17 @@ final class ClientListCommands {
             applyFilters(client, request, chosen);
             reply.integer(chosen.size());
         }
+        client.audit().onAdministration("client|kill", describe(chosen));
         if (chosen.remove(client)) {
             client.quit();
         }
         chosen.forEach(other -> other.channel().close());
+    }
+
+    private static String describe(List<Client> clients) {
+        return clients.size()
+                + " connections"
+                + (clients.isEmpty() ? "" : ", such as " + clients.get(0).remoteAddress());
     }
 
     private static void applyFilters(Client client, Request request, List<Client> chosen) {
@@ -165,6 +183,13 @@ final class ClientListCommands {
         return switch (request.word(at)) {
             case "id" -> each -> each.id() == request.integer(at + 1);
             case "addr" -> each -> each.remoteAddress().toString().equals(value);
+            case "user" ->
+                    each ->
+                            each.identity()
+                                    .current()
+                                    .rights()
+                                    .user()
+                                    .equals(request.get(at + 1).toUtf8());
             case "laddr" -> each -> each.localAddress().toString().equals(value);
             case "type" -> {
                 if (!Set.of("normal", "master", "replica", "slave", "pubsub").contains(value)) {

@@ -8,6 +8,7 @@ import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -20,7 +21,25 @@ final class Commands {
 
     static final CommandTable<ClientCommand> TABLE = table();
 
+    /** What the meters call a command that does not exist. */
+    static final String UNKNOWN = "unknown";
+
     private Commands() {}
+
+    /** The name of a request's command, whatever its arguments are. */
+    static String nameOf(Request request) {
+        if (request.size() == 0) {
+            return UNKNOWN;
+        }
+        String word = request.excerpt(0).toLowerCase(Locale.ROOT);
+        return TABLE.named(
+                        request.size() > 1
+                                ? word + "|" + request.excerpt(1).toLowerCase(Locale.ROOT)
+                                : word)
+                .or(() -> TABLE.named(word))
+                .map(ClientCommand::name)
+                .orElse(UNKNOWN);
+    }
 
     /**
      * Finds a request's command. As in Redis, an error message quotes each argument only up to its
@@ -54,12 +73,15 @@ final class Commands {
                             : command);
         }
         all.add(new InfoCommand());
+        all.add(Monitor.command());
         Stream.of(
                         TransactionCommands.all(),
                         ConnectionCommands.all(),
                         ClientListCommands.all(),
                         TrackingCommands.all(),
                         ConfigCommands.all(),
+                        AclCommands.all(),
+                        SlowLogCommands.all(),
                         PubSubCommands.all(),
                         ClusterCommands.all(),
                         SentinelCommands.all(),

@@ -14,13 +14,13 @@ import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * InertParameter}, or a constant, which can only be set to its current value.
  */
 final class ConfigCommands {
+
+    private static final String SLOW_MICROS = "slowlog-log-slower-than";
+    private static final String SLOW_ENTRIES = "slowlog-max-len";
 
     private static final Map<String, String> FIXED =
             Map.ofEntries(
@@ -44,7 +47,7 @@ final class ConfigCommands {
 
     /**
      * CONFIG SET. It needs the role {@code admin}, except for key-space events, which applications
-     * turn on when they start.
+     * turn on when they start. Since those are on for all, that needs the right to write all keys.
      */
     private record SetCommand(String name, int arity, Optional<KvRole> role)
             implements ClientCommand.Queueable {
@@ -91,13 +94,14 @@ final class ConfigCommands {
 
     static List<ClientCommand> all() {
         return List.of(
-                new GetCommand("config|get", -3, ClientCommand.READER),
+                new GetCommand("config|get", -3, ClientCommand.KNOWN),
                 new SetCommand("config|set", -4, ClientCommand.WRITER),
                 LocalCommand.admin(
                         "config|resetstat",
                         2,
                         (client, request, reply) -> {
                             client.server().resetStatistics();
+                            client.audit().onAdministration("config|resetstat", "");
                             reply.ok();
                         }));
     }
@@ -118,6 +122,8 @@ final class ConfigCommands {
         all.put(
                 "proto-max-bulk-len",
                 Integer.toString(UnitLimits.stringBytesMax(server.node().callLimits())));
+        all.put(SLOW_MICROS, Long.toString(server.meter().slowLog().thresholdMicros()));
+        all.put(SLOW_ENTRIES, Integer.toString(server.meter().slowLog().lengthMax()));
         all.put("timeout", Integer.toString(server.idleSecondsMax()));
         return all;
     }
@@ -158,13 +164,14 @@ final class ConfigCommands {
     private static Plan planSet(Client client, Request request) {
         Map<String, String> current = ofNode(client);
         List<Runnable> changes = new ArrayList<>();
-        Set<String> named = new HashSet<>();
+        Set<String> named = new TreeSet<>();
         boolean isReplicated = false;
         for (int i = 2; i < request.size(); i += 2) {
             String name = request.word(i);
             Optional<Setting> setting = Setting.named(name);
-            if (!setting.equals(Optional.of(Setting.keyspaceEvents()))) {
-                client.identity().require(KvRole.ADMIN, "config|set");
+            if (!setting.equals(Optional.of(Setting.keyspaceEvents()))
+                    || !client.privileges().mayWriteAll()) {
+                Authorization.require(client, KvRole.ADMIN, "config|set");
             }
             if (setting.isPresent()) {
                 setting.get().normalize(request.text(i + 1));
@@ -179,6 +186,7 @@ final class ConfigCommands {
         Supplier<Bytes> apply =
                 () -> {
                     changes.forEach(Runnable::run);
+                    client.audit().onAdministration("config|set", String.join(" ", named));
                     return Reply.OK;
                 };
         return isReplicated
@@ -204,6 +212,14 @@ final class ConfigCommands {
             int seconds = number(request, at, 0);
             return () -> server.idleSecondsMax(seconds);
         }
+        if (name.equals(SLOW_MICROS)) {
+            int micros = number(request, at, -1);
+            return () -> server.meter().slowLog().setThresholdMicros(micros);
+        }
+        if (name.equals(SLOW_ENTRIES)) {
+            int entries = number(request, at, 0);
+            return () -> server.meter().slowLog().setLengthMax(entries);
+        }
         if (name.equals("maxclients")) {
             int count = number(request, at, 1);
             if (count > server.connectionsMax()) {
@@ -220,7 +236,7 @@ final class ConfigCommands {
     }
 
     private static int number(Request request, int at, int min) {
-        long number = Text.integer(request.get(at + 1)).orElse(-1);
+        long number = Text.integer(request.get(at + 1)).orElse(Long.MIN_VALUE);
         if (number < min || number > Integer.MAX_VALUE) {
             throw SettingCommands.invalid(
                     request.word(at), "argument must be an integer from " + min);

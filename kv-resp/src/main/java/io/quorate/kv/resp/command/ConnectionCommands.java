@@ -4,8 +4,9 @@ import static io.quorate.kv.resp.command.ClientCommand.ANYBODY;
 import static io.quorate.kv.resp.command.LocalCommand.local;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.command.ClientCommand.Control;
 import io.quorate.kv.resp.program.data.Databases;
@@ -15,6 +16,7 @@ import io.quorate.kv.resp.program.wire.RespError;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The handshake, and the other commands about a connection itself. */
 final class ConnectionCommands {
@@ -33,44 +35,69 @@ final class ConnectionCommands {
                 local("time", 1, ConnectionCommands::time));
     }
 
-    /**
-     * Handles AUTH. The password is a token, which identifies the user; the user name is ignored.
-     */
+    /** Handles AUTH. The password may be a token, which identifies its user under any name. */
     private static Job auth(Client client, Request request) {
         client.transaction().requireClosed();
         if (request.size() > 3) {
             throw RespError.syntax();
         }
-        if (request.size() == 2 && !client.identity().nodeHasUsers()) {
+        if (request.size() == 2
+                && client.server().access().admitsAnonymous()
+                && client.server().access().isCurrent()
+                && !client.identity().isStoredToken(request.get(1))) {
             throw new RespError(
                     "ERR AUTH <password> called without any password configured for the default"
                             + " user. Are you sure your configuration is correct?");
         }
-        client.identity().authenticate(request.text(request.size() - 1));
-        return Job.answered(Reply.OK);
+        String user = request.size() == 2 ? AccessControl.DEFAULT_USER : request.get(1).toUtf8();
+        return logIn(client, user, request.get(request.size() - 1), () -> Reply.OK);
+    }
+
+    /** A refused login leaves the client who it was. */
+    private static Job logIn(Client client, String user, Bytes password, Supplier<Bytes> reply) {
+        return AsyncReply.of(
+                client,
+                () -> client.identity().logIn(client.requester(Privileges.NONE), user, password),
+                token -> {
+                    client.identity().use(token);
+                    return reply.get();
+                });
     }
 
     private static Job hello(Client client, Request request) {
         client.transaction().requireClosed();
         boolean resp3 = request.size() == 1 ? client.isResp3() : asksForResp3(request);
-        Optional<String> secret = Optional.empty();
+        int credentials = 0;
         Optional<String> name = Optional.empty();
         for (int i = 2; i < request.size(); i++) {
             if (request.word(i).equals("auth") && i + 2 < request.size()) {
+                credentials = i + 1;
                 i += 2;
-                secret = Optional.of(request.text(i));
             } else if (request.word(i).equals("setname") && i + 1 < request.size()) {
                 name = Optional.of(ClientListCommands.label(request.text(++i)));
             } else {
+                // After AUTH, a stray word may be a part of the password.
                 throw new RespError(
-                        "ERR Syntax error in HELLO option '" + request.excerpt(i) + "'");
+                        "ERR Syntax error in HELLO option '"
+                                + (credentials > 0 ? "..." : request.excerpt(i))
+                                + "'");
             }
         }
-        secret.ifPresent(client.identity()::authenticate);
-        client.identity().require(KvRole.READ, "hello");
-        name.ifPresent(given -> client.labels().put("name", given));
-        client.useResp3(resp3);
-        return Job.answered(greeting(client));
+        Optional<String> given = name;
+        Supplier<Bytes> greet =
+                () -> {
+                    given.ifPresent(label -> client.labels().put("name", label));
+                    client.useResp3(resp3);
+                    return greeting(client);
+                };
+        if (credentials > 0) {
+            return logIn(
+                    client, request.get(credentials).toUtf8(), request.get(credentials + 1), greet);
+        }
+        if (!client.isAuthenticated()) {
+            throw Authorization.noAuth();
+        }
+        return Job.answered(greet.get());
     }
 
     private static boolean asksForResp3(Request request) {

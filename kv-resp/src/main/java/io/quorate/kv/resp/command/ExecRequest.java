@@ -2,6 +2,7 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
@@ -36,12 +37,25 @@ final class ExecRequest {
         this.client = client;
         this.database = client.database();
         this.resp3 = client.isResp3();
+        authorize(queue);
         this.commands = queue.stream().map(queued -> plan(client, queued)).toList();
+    }
+
+    /** The user's rights may have changed since the commands were queued. */
+    private void authorize(List<Transaction.Queued> queue) {
+        int selected = database;
+        for (Transaction.Queued queued : queue) {
+            Authorization.require(
+                    client, client.privileges(), queued.command(), selected, queued.request());
+            if (queued.command().name().equals("select")) {
+                selected = selected(queued.request(), selected);
+            }
+        }
     }
 
     private static Planned plan(Client client, Transaction.Queued queued) {
         ClientCommand.Queueable command = queued.command();
-        command.role().ifPresent(role -> client.identity().require(role, command.name()));
+
         try {
             return new Planned(queued.request(), command.plan(client, queued.request()));
         } catch (RespError e) {
@@ -50,6 +64,7 @@ final class ExecRequest {
     }
 
     Job job(List<Unit.Watch> watches) {
+        watches.forEach(this::authorize);
         List<Unit.Step> steps = new ArrayList<>();
         Access access = Access.READ;
         int version = 1;
@@ -70,6 +85,18 @@ final class ExecRequest {
                 client.jobOf(access, new Unit(resp3, watches, steps).needing(version), this::reply);
         job.ifLarge(replies -> reply(replies.iterator()).pieces());
         return hasLocalPart ? job.asBarrier() : job;
+    }
+
+    private void authorize(Unit.Watch watch) {
+        Privileges user = client.privileges();
+        if (user.permit() != null) {
+            Authorization.require(
+                    client,
+                    user,
+                    Commands.TABLE.named("watch").orElseThrow(),
+                    watch.database(),
+                    Request.of("watch", watch.key()));
+        }
     }
 
     private static int selected(Request request, int before) {

@@ -3,6 +3,7 @@ package io.quorate.kv.resp.command;
 import static io.quorate.kv.resp.command.LocalCommand.local;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.acl.Categories;
 import io.quorate.kv.resp.program.wire.Command;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
@@ -109,34 +110,7 @@ final class HelpCommands {
     }
 
     private static List<String> categories(CommandDoc entry) {
-        return Stream.concat(flags(entry).stream(), Stream.of(entry.group()))
-                .map(
-                        word ->
-                                switch (word) {
-                                    case "readonly" -> "@read";
-                                    case "generic" -> "@keyspace";
-                                    case "transactions" -> "@transaction";
-                                    case "sorted-set" -> "@sortedset";
-                                    case "write",
-                                            "admin",
-                                            "blocking",
-                                            "string",
-                                            "bitmap",
-                                            "connection",
-                                            "hash",
-                                            "list",
-                                            "set",
-                                            "hyperloglog",
-                                            "geo",
-                                            "stream",
-                                            "scripting",
-                                            "pubsub" ->
-                                            "@" + word;
-                                    default -> "";
-                                })
-                .filter(category -> !category.isEmpty())
-                .distinct()
-                .toList();
+        return Categories.of(entry.name()).stream().map(category -> "@" + category).toList();
     }
 
     private static void writeDocs(List<CommandDoc> entries, Reply reply) {

@@ -2,112 +2,112 @@ package io.quorate.kv.resp.command;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
-import io.quorate.kv.KvErrorCode;
+import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvCaller;
-import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.kv.resp.program.wire.RespError;
-import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.protocol.access.CallerRights;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.access.Rights;
+import io.quorate.kv.resp.acl.Privileges;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates and authorizes one client. A granted role is cached only for the requests that
- * arrived together, so revoking a token also affects open connections.
+ * Who one client is. Its rights are looked up again for each group of requests that arrived
+ * together, so a change also affects open connections.
  */
 final class Identity {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
+    /** Credentials, with what they were last found to allow. */
+    private static final class Login {
+        final CallerRights rights;
 
-    private final KvNode node;
+        /** The stored user that they have identified at the login; empty for any other. */
+        final String user;
+
+        volatile Privileges last = Privileges.NONE;
+
+        Login(CallerRights rights, String user) {
+            this.rights = rights;
+            this.user = user;
+        }
+    }
+
+    private final Server server;
     private final Channel channel;
-    private Optional<KvToken> token = Optional.empty();
-    private @Nullable KvCaller caller;
-    private @Nullable KvRole granted;
+    private volatile @Nullable Login login;
+    private @Nullable Privileges ofGroup;
 
-    Identity(KvNode node, Channel channel) {
-        this.node = node;
+    Identity(Server server, Channel channel) {
+        this.server = server;
         this.channel = channel;
     }
 
     void recheck() {
-        granted = null;
-    }
-
-    boolean isKnown() {
-        return refusal(KvRole.READ, "reading").isEmpty();
-    }
-
-    boolean has(KvRole role) {
-        return refusal(role, "this command").isEmpty();
-    }
-
-    void require(KvRole role, String command) {
-        Optional<KvFailure> refusal = refusal(role, command);
-        if (refusal.isPresent()) {
-            ErrorDetail why = refusal.get().detail();
-            throw new RespError(
-                    why.getCode().equals(KvErrorCode.UNAUTHENTICATED)
-                            ? "NOAUTH Authentication required."
-                            : "NOPERM " + why.getMessage());
-        }
-    }
-
-    private Optional<KvFailure> refusal(KvRole role, String command) {
-        if (granted != null && granted.includes(role)) {
-            return Optional.empty();
-        }
-        if (caller == null) {
-            caller = callerWith(token);
-        }
-        Optional<KvFailure> refusal = node.refusal(caller, role, command);
-        if (refusal.isEmpty()) {
-            granted = role;
-        }
-        return refusal;
+        ofGroup = null;
     }
 
     /**
-     * Switches to a token if the node accepts it. Otherwise it throws, and keeps the current
-     * identity.
+     * What the client could do when its latest requests arrived. Call it only after one has, when
+     * the TLS handshake is known to be complete.
      */
-    void authenticate(String secret) {
-        Optional<KvToken> shown = Optional.of(KvToken.shown(secret));
-        Optional<KvFailure> refusal = node.refusal(callerWith(shown), KvRole.READ, "auth");
-        if (refusal.isPresent()) {
-            LOG.warn(
-                    "refused AUTH from {}: {}",
-                    channel.remoteAddress(),
-                    refusal.get().getMessage());
-            throw new RespError(
-                    "WRONGPASS invalid username-password pair: " + refusal.get().getMessage());
+    Privileges privileges() {
+        if (ofGroup == null) {
+            if (login == null) {
+                logOut();
+            }
+            ofGroup = current();
         }
-        use(shown);
+        return ofGroup;
     }
 
-    boolean nodeHasUsers() {
-        KvCaller nobody = new KvCaller(Optional.empty(), Optional.empty(), Optional.empty(), false);
-        return node.refusal(nobody, KvRole.READ, "auth").isPresent();
+    /** What the client may do at this moment. Thread-safe. */
+    Privileges current() {
+        Login known = login;
+        if (known == null) {
+            return Privileges.NONE;
+        }
+        Rights rights = known.rights.get();
+        Privileges last = known.last;
+        if (rights.equals(last.rights())) {
+            return last;
+        }
+        // Once the last user is deleted, its token would pass for the user default.
+        boolean isSameUser = known.user.isEmpty() || known.user.equals(rights.user());
+        Privileges found = isSameUser ? server.privilegesOf(rights) : Privileges.NONE;
+        known.last = found;
+        return found;
     }
 
-    void use(Optional<KvToken> newToken) {
-        token = newToken;
-        caller = null;
-        granted = null;
+    /** Checks a password, and returns the token for {@link #use}. */
+    CompletionStage<KvToken> logIn(Requester from, String user, Bytes password) {
+        return server.access().logIn(from, caller(Optional.empty()), user, password);
     }
 
-    /**
-     * The caller on this connection, with the given token. Call it only after a request has
-     * arrived, when the TLS handshake is known to be complete.
-     */
-    private KvCaller callerWith(Optional<KvToken> shown) {
+    /** Whether a password is the token of a stored user. */
+    boolean isStoredToken(Bytes password) {
+        return server.access()
+                .identify(caller(Optional.of(KvToken.shown(password.toUtf8()))))
+                .isStored();
+    }
+
+    void use(KvToken token) {
+        CallerRights rights = new CallerRights(server.access(), caller(Optional.of(token)));
+        Rights now = rights.get();
+        login = new Login(rights, now.isStored() ? now.user() : "");
+        recheck();
+    }
+
+    void logOut() {
+        login = new Login(new CallerRights(server.access(), caller(Optional.empty())), "");
+        recheck();
+    }
+
+    private KvCaller caller(Optional<KvToken> token) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         return KvCaller.ofPeer(
                         channel.remoteAddress(), tls == null ? null : tls.engine().getSession())
-                .withToken(shown);
+                .withToken(token);
     }
 }

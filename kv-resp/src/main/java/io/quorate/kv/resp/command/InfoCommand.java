@@ -23,7 +23,10 @@ import java.util.stream.Collectors;
  */
 final class InfoCommand implements ClientCommand.Queueable {
 
-    private static final Set<String> ALL_SECTIONS = Set.of("all", "default", "everything");
+    private static final Set<String> ALL_SECTIONS = Set.of("all", "everything");
+
+    /** The sections that must be asked for. */
+    private static final Set<String> LONG_SECTIONS = Set.of("Commandstats", "Latencystats");
 
     @Override
     public String name() {
@@ -37,17 +40,17 @@ final class InfoCommand implements ClientCommand.Queueable {
 
     @Override
     public Optional<KvRole> role() {
-        return READER;
+        return KNOWN;
     }
 
     @Override
     public Job start(Client client, Request request) {
         if (!wants(request, "Keyspace") || !Topology.of(client).isServing()) {
-            return Job.answered(reply(client, request, sections(client)));
+            return Job.answered(reply(client, request, sections(client, request)));
         }
         return plan(client, request)
                 .job(client, request)
-                .ifRefused(error -> reply(client, request, sections(client)));
+                .ifRefused(error -> reply(client, request, sections(client, request)));
     }
 
     @Override
@@ -57,7 +60,7 @@ final class InfoCommand implements ClientCommand.Queueable {
     }
 
     private static Bytes finish(Client client, Request request, Bytes ofProgram) {
-        Map<String, String> sections = sections(client);
+        Map<String, String> sections = sections(client, request);
         sections.put("Keyspace", Text.of(ofProgram));
         return reply(client, request, sections);
     }
@@ -72,16 +75,18 @@ final class InfoCommand implements ClientCommand.Queueable {
     }
 
     private static boolean wants(Request request, String section) {
-        return request.size() == 1
+        boolean isDefault = !LONG_SECTIONS.contains(section);
+        return (request.size() == 1 && isDefault)
                 || request.from(1).stream()
                         .map(Text::lowerCase)
                         .anyMatch(
                                 word ->
                                         ALL_SECTIONS.contains(word)
+                                                || (isDefault && word.equals("default"))
                                                 || word.equalsIgnoreCase(section));
     }
 
-    private static Map<String, String> sections(Client client) {
+    private static Map<String, String> sections(Client client, Request request) {
         Topology topology = Topology.of(client);
         Map<String, String> sections = new LinkedHashMap<>();
         sections.put("Server", server(client, topology));
@@ -91,6 +96,12 @@ final class InfoCommand implements ClientCommand.Queueable {
         sections.put("Stats", stats(client.server()));
         sections.put("Replication", replication(topology));
         sections.put("Consensus", consensus(topology.status()));
+        Statistics statistics = client.server().statistics();
+        sections.put(
+                "Commandstats", wants(request, "Commandstats") ? statistics.commandStats() : "");
+        sections.put("Errorstats", statistics.errorStats());
+        sections.put(
+                "Latencystats", wants(request, "Latencystats") ? statistics.latencyStats() : "");
         boolean isCluster = client.server().mode().isCluster(topology.status());
         sections.put("Cluster", lines("cluster_enabled:" + (isCluster ? 1 : 0)));
         return sections;
@@ -189,17 +200,20 @@ final class InfoCommand implements ClientCommand.Queueable {
     private static String stats(Server server) {
         TrackingTable.Sizes tracked = server.tracking().sizes();
         return lines(
-                "total_connections_received:" + server.connectionsReceived(),
-                "total_commands_processed:" + server.commandsProcessed(),
-                "evicted_keys:0",
-                "migrate_cached_sockets:0",
-                "pubsub_channels:" + server.channels().names(SubscriptionKind.CHANNEL).size(),
-                "pubsub_patterns:" + server.channels().names(SubscriptionKind.PATTERN).size(),
-                "pubsubshard_channels:"
-                        + server.channels().names(SubscriptionKind.SHARD_CHANNEL).size(),
-                "tracking_total_keys:" + tracked.keys(),
-                "tracking_total_items:" + tracked.items(),
-                "tracking_total_prefixes:" + tracked.prefixes());
+                        "total_connections_received:" + server.connectionsReceived(),
+                        "total_commands_processed:" + server.commandsProcessed(),
+                        "evicted_keys:0",
+                        "migrate_cached_sockets:0",
+                        "pubsub_channels:"
+                                + server.channels().names(SubscriptionKind.CHANNEL).size(),
+                        "pubsub_patterns:"
+                                + server.channels().names(SubscriptionKind.PATTERN).size(),
+                        "pubsubshard_channels:"
+                                + server.channels().names(SubscriptionKind.SHARD_CHANNEL).size(),
+                        "tracking_total_keys:" + tracked.keys(),
+                        "tracking_total_items:" + tracked.items(),
+                        "tracking_total_prefixes:" + tracked.prefixes())
+                + server.statistics().totals();
     }
 
     private static String consensus(StatusReply status) {

@@ -16,7 +16,7 @@ record LocalCommand(String name, int arity, Optional<KvRole> role, Handler handl
     }
 
     static LocalCommand local(String name, int arity, Handler handler) {
-        return new LocalCommand(name, arity, READER, handler);
+        return new LocalCommand(name, arity, KNOWN, handler);
     }
 
     static LocalCommand admin(String name, int arity, Handler handler) {

@@ -34,7 +34,7 @@ final class PingCommand implements ClientCommand.Queueable {
 
     @Override
     public Optional<KvRole> role() {
-        return READER;
+        return KNOWN;
     }
 
     @Override

@@ -7,9 +7,11 @@ import static io.quorate.kv.resp.program.pubsub.SubscriptionKind.SHARD_CHANNEL;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.data.Permit;
 import io.quorate.kv.resp.program.pubsub.CountCommands;
 import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
 import io.quorate.kv.resp.program.wire.Replies;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +60,7 @@ final class PubSubCommands {
 
         @Override
         public Optional<KvRole> role() {
-            return READER;
+            return KNOWN;
         }
 
         @Override
@@ -87,6 +90,11 @@ final class PubSubCommands {
         @Override
         public List<String> flags() {
             return FLAGS;
+        }
+
+        @Override
+        public Access access() {
+            return Access.WRITE;
         }
 
         /** Counts before publishing, since a receiver may unsubscribe before the reply is built. */
@@ -235,6 +243,26 @@ final class PubSubCommands {
         };
     }
 
+    /** Whether a user may still have all subscriptions of a connection. */
+    static boolean mayKeep(Privileges user, Subscriber subscriber) {
+        Permit permit = user.permit();
+        return permit == null
+                || Stream.of(SubscriptionKind.values())
+                        .allMatch(
+                                kind ->
+                                        subscriber.names(kind).stream()
+                                                .allMatch(
+                                                        name ->
+                                                                permit.check(
+                                                                                kind.word(
+                                                                                        "subscribe"),
+                                                                                null,
+                                                                                Permit.ANY_DATABASE,
+                                                                                Request.of(
+                                                                                        "", name))
+                                                                        == null));
+    }
+
     private static Job unsubscribe(Client client, SubscriptionKind kind, Request request) {
         Subscriber subscriber = client.subscriber();
         List<Bytes> names = request.size() > 1 ? request.from(1) : subscriber.names(kind);
@@ -265,9 +293,13 @@ final class PubSubCommands {
     private static LocalCommand.Handler names(SubscriptionKind kind) {
         return (client, request, reply) -> {
             List<Bytes> names =
-                    client.server()
+                    client
+                            .server()
                             .channels()
-                            .namesMatching(kind, CountCommands.patternOf(request));
+                            .namesMatching(kind, CountCommands.patternOf(request))
+                            .stream()
+                            .filter(name -> maySee(client, name))
+                            .toList();
             reply.array(names.size());
             names.forEach(reply::bulk);
         };
@@ -277,12 +309,25 @@ final class PubSubCommands {
         return (client, request, reply) -> {
             reply.array(2 * (request.size() - 2));
             for (Bytes name : request.from(2)) {
-                reply.bulk(name).integer(client.server().channels().subscribers(kind, name));
+                reply.bulk(name)
+                        .integer(
+                                maySee(client, name)
+                                        ? client.server().channels().subscribers(kind, name)
+                                        : 0);
             }
         };
     }
 
     private static void patterns(Client client, Request request, Reply reply) {
-        reply.integer(client.server().channels().names(PATTERN).size());
+        Permit permit = client.privileges().permit();
+        reply.integer(
+                client.server().channels().names(PATTERN).stream()
+                        .filter(name -> permit == null || permit.coversPattern(name))
+                        .count());
+    }
+
+    private static boolean maySee(Client client, Bytes channel) {
+        Permit permit = client.privileges().permit();
+        return permit == null || permit.maySee(channel);
     }
 }

@@ -2,6 +2,10 @@ package io.quorate.kv.resp.command;
 
 import io.netty.channel.Channel;
 import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.Rights;
+import io.quorate.kv.protocol.meter.RequestMeter;
+import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.blocking.Waiters;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.data.Access;
@@ -32,7 +36,16 @@ public final class Server {
      */
     static final String HELLO_VERSION = "7.4.0";
 
+    private static final int PRIVILEGES_MAX = 1_024;
+
     private final KvNode node;
+    private final AccessControl access;
+    private final RequestMeter meter;
+    private final Statistics statistics;
+
+    /** The last privileges of each stored user, which its connections share. */
+    private final Map<String, Privileges> privileges = new ConcurrentHashMap<>();
+
     private final Map<Long, Client> clients = new ConcurrentSkipListMap<>();
     private final AtomicLong lastId = new AtomicLong();
     private final Channels channels;
@@ -63,6 +76,38 @@ public final class Server {
         this.connectionsMax = connectionsMax;
         this.clientsMax = connectionsMax;
         this.node = node;
+        this.access = AccessControl.of(node);
+        this.meter = RequestMeter.of(node);
+        this.statistics = new Statistics(meter);
+        meter.setStoredKeys(new KeyCensus(node));
+        meter.setCulpritFinder(Culprits::find);
+    }
+
+    AccessControl access() {
+        return access;
+    }
+
+    RequestMeter meter() {
+        return meter;
+    }
+
+    public Statistics statistics() {
+        return statistics;
+    }
+
+    Privileges privilegesOf(Rights rights) {
+        Privileges known = privileges.get(rights.user());
+        if (known != null && known.rights().equals(rights)) {
+            return known;
+        }
+        Privileges prepared = new Privileges(rights);
+        if (rights.isStored()) {
+            if (privileges.size() >= PRIVILEGES_MAX) {
+                privileges.clear();
+            }
+            privileges.put(rights.user(), prepared);
+        }
+        return prepared;
     }
 
     public KvNode node() {
@@ -144,6 +189,7 @@ public final class Server {
         connectionsAtReset = lastId.get();
         commandsAtReset = node.calls().sum();
         peakMemory.set(0);
+        statistics.reset();
     }
 
     /** The node's limit of connections. Setting {@link #clientsMax} above it has no effect. */

@@ -1,9 +1,11 @@
 package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.data.Access;
+import io.quorate.kv.resp.program.data.Denial;
 import io.quorate.kv.resp.program.data.TouchedKeys;
 import io.quorate.kv.resp.program.tracking.KeyReport;
 import io.quorate.kv.resp.program.wire.Reply;
@@ -28,9 +30,9 @@ final class TrackingCommands {
     static List<ClientCommand> all() {
         return List.of(
                 new ClientCommand.Control(
-                        "client|tracking", -3, ClientCommand.READER, TrackingCommands::tracking),
+                        "client|tracking", -3, ClientCommand.KNOWN, TrackingCommands::tracking),
                 new ClientCommand.Control(
-                        "client|caching", 3, ClientCommand.READER, TrackingCommands::caching),
+                        "client|caching", 3, ClientCommand.KNOWN, TrackingCommands::caching),
                 LocalCommand.local(
                         "client|getredir",
                         2,
@@ -49,10 +51,35 @@ final class TrackingCommands {
         if (!request.word(2).equals("on")) {
             throw RespError.syntax();
         }
+        if (!isPermitted(client.privileges(), options)) {
+            Denial denial = Denial.ofCommand("client|tracking");
+            client.audit().onDenial(denial, "");
+            throw denial.error();
+        }
         if (isBroken(client, options)) {
             throw new RespError("ERR The client ID you want redirect to does not exist");
         }
         return begin(client, options).holding(request.bytes());
+    }
+
+    /** A broadcast names the keys of all databases. */
+    static boolean isPermitted(Privileges user, TrackingOptions options) {
+        return user.mayUseData()
+                && (options.mode() != TrackingOptions.Mode.BCAST || user.hasAllDatabases());
+    }
+
+    /** The connection that a client redirects to. A restricted user finds only its own. */
+    static Optional<Client> target(Client client, long id) {
+        return client.server()
+                .client(id)
+                .filter(
+                        target ->
+                                ClientListCommands.isOfSameUser(client, target)
+                                        || (readsAll(client) && readsAll(target)));
+    }
+
+    private static boolean readsAll(Client client) {
+        return client.identity().current().permit() == null;
     }
 
     /** Tracking begins at the moment of a read, which also finds out whether the program has it. */
@@ -110,7 +137,7 @@ final class TrackingCommands {
 
     private static boolean isBroken(Client client, TrackingOptions options) {
         return options.redirect() != TrackingOptions.NO_REDIRECT
-                && client.server().client(options.redirect()).isEmpty();
+                && target(client, options.redirect()).isEmpty();
     }
 
     /** The letters of tracking among the flags of CLIENT LIST. */

@@ -35,6 +35,7 @@ final class Transaction {
     private long strings;
     private boolean failed;
     private boolean missesWatch;
+    private boolean hasFlush;
 
     Transaction(int bytesMax) {
         this.bytesMax = bytesMax;
@@ -53,6 +54,11 @@ final class Transaction {
         return bytes + OBJECT_BYTES * strings;
     }
 
+    /** Whether a queued command empties or swaps databases. */
+    boolean hasFlush() {
+        return hasFlush;
+    }
+
     void open() {
         length = 0;
     }
@@ -64,6 +70,7 @@ final class Transaction {
         }
         queue.add(new Queued(command, request));
         length = queue.size();
+        hasFlush |= ServedRequest.isFlush(command.name());
         return Job.answered(QUEUED);
     }
 
@@ -141,5 +148,6 @@ final class Transaction {
         strings = 0;
         failed = false;
         missesWatch = false;
+        hasFlush = false;
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.kv.resp.command;
 
-import static io.quorate.kv.resp.command.ClientCommand.READER;
+import static io.quorate.kv.resp.command.ClientCommand.KNOWN;
 import static io.quorate.kv.resp.command.LocalCommand.local;
 
 import io.quorate.kv.resp.batch.Job;
@@ -18,14 +18,14 @@ final class TransactionCommands {
 
     static List<ClientCommand> all() {
         return List.of(
-                new Control("multi", 1, READER, (client, request) -> multi(client)),
+                new Control("multi", 1, KNOWN, (client, request) -> multi(client)),
                 new Control(
                         "exec",
                         1,
-                        READER,
+                        KNOWN,
                         (client, request) -> opened(client, "EXEC").execute(client)),
-                new Control("discard", 1, READER, (client, request) -> discard(client)),
-                new Control("watch", -2, READER, TransactionCommands::watch),
+                new Control("discard", 1, KNOWN, (client, request) -> discard(client)),
+                new Control("watch", -2, ClientCommand.READER, TransactionCommands::watch),
                 local("unwatch", 1, TransactionCommands::unwatch));
     }
 

@@ -2,16 +2,22 @@ package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.data.Fix;
 import io.quorate.kv.resp.program.wire.Request;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A single command or a transaction, which the program executes atomically. It is not executed if a
  * watched key has changed.
  */
 public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
+
+    private static final int PERMIT_DATABASE = 2;
+    private static final Bytes PERMIT_VERSION =
+            Bytes.wrap(new byte[] {(byte) Fix.RIGHTS.firstVersion()});
 
     /** A watched key, with the stamp (change token) that WATCH read and that EXEC compares. */
     public record Watch(int database, Bytes key, Bytes stamp) {
@@ -21,6 +27,11 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
         /** Whether this watch is the version marker that {@link Unit#needing} adds. */
         boolean isVersion() {
             return stamp.size() == 1;
+        }
+
+        /** Whether this watch is the marker that {@link Unit#restrictedTo} adds. */
+        boolean isPermit() {
+            return database == PERMIT_DATABASE && isVersion();
         }
 
         public int bytes() {
@@ -45,8 +56,20 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
         if (version == 1) {
             return this;
         }
+        return markedWith(new Watch(0, Bytes.EMPTY, Bytes.wrap(new byte[] {(byte) version})));
+    }
+
+    /**
+     * Returns this unit with a {@link PermitFormat permit}. That is the key of a version marker
+     * with the database 2, so a version that would ignore the permit does not run the unit.
+     */
+    public Unit restrictedTo(Bytes permit) {
+        return markedWith(new Watch(PERMIT_DATABASE, permit, PERMIT_VERSION));
+    }
+
+    private Unit markedWith(Watch marker) {
         List<Watch> marked = new ArrayList<>(1 + watches.size());
-        marked.add(new Watch(0, Bytes.EMPTY, Bytes.wrap(new byte[] {(byte) version})));
+        marked.add(marker);
         marked.addAll(watches);
         return new Unit(resp3, marked, steps);
     }
@@ -87,6 +110,25 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
             step.request().parts().forEach(part -> Fields.put(out, part));
         }
         return encoded;
+    }
+
+    /**
+     * The unit at an index in a sequence of encoded units. Of a {@link LargeUnit}, it is the
+     * request if that is one piece.
+     */
+    public static Optional<Unit> decode(Bytes units, int index) {
+        Fields in = new Fields(units);
+        for (int i = 0; i < index; i++) {
+            decode(in);
+        }
+        Unit unit = decode(in);
+        LargeUnit large = LargeUnit.in(unit);
+        if (large == null) {
+            return Optional.of(unit);
+        }
+        return large.piece().size() == large.size()
+                ? Optional.of(decode(new Fields(large.piece())))
+                : Optional.empty();
     }
 
     static Unit decode(Fields in) {

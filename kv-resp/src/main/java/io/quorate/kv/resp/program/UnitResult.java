@@ -8,7 +8,8 @@ import java.util.List;
 /**
  * The result of a {@link Unit}.
  *
- * @param replies the encoded RESP reply of each step that ran; for {@link Kind#REFUSED}, the reason
+ * @param replies the encoded RESP reply of each step that ran, and then any {@code UnitReport}; for
+ *     {@link Kind#REFUSED}, the reason
  */
 public record UnitResult(Kind kind, List<Bytes> replies) {
 

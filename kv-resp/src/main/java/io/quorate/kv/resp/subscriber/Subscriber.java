@@ -27,6 +27,9 @@ public final class Subscriber {
     public interface Output {
         boolean isResp3();
 
+        /** Whether the connection's user may get a published message at this moment. */
+        boolean mayReceive(Bytes channel, Bytes payload);
+
         /** Queues a message behind the replies that are ready. */
         void push(Frame message);
 

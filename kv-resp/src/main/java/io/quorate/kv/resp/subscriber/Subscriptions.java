@@ -138,11 +138,14 @@ public final class Subscriptions implements EventConsumer {
         if (subscribers == null) {
             return;
         }
+        Bytes channel = parts.get(parts.size() - 2);
+        Bytes payload = parts.get(parts.size() - 1);
         Map<Boolean, Frame> byProtocol = new HashMap<>(4);
         Function<Boolean, Frame> encode = resp3 -> frame(resp3, kind, parts);
         subscribers.forEach(
                 (subscriber, afterVersion) -> {
-                    if (version > afterVersion) {
+                    if (version > afterVersion
+                            && subscriber.output().mayReceive(channel, payload)) {
                         subscriber.push(
                                 byProtocol.computeIfAbsent(subscriber.output().isResp3(), encode));
                         reached.add(subscriber);

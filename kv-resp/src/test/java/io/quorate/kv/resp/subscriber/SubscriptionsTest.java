@@ -64,6 +64,11 @@ class SubscriptionsTest {
         }
 
         @Override
+        public boolean mayReceive(Bytes channel, Bytes payload) {
+            return true;
+        }
+
+        @Override
         public boolean isResp3() {
             return usesResp3;
         }

@@ -2,6 +2,7 @@ package io.quorate.kv.resp.program.data;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.util.LinkedHashMap;
@@ -81,6 +82,7 @@ public final class Database {
     }
 
     private @Nullable Entry stored(Bytes key) {
+        all.guard(index, key, false);
         Entry entry = table.get(key);
         int bytesOfStep = all.has(Fix.CACHED_KEYS) ? CACHED_BYTES_OF_STEP : 4;
         budget().spend(Budget.KEY_STEPS + (entry == null ? 0L : entry.storedBytes() / bytesOfStep));
@@ -204,6 +206,10 @@ public final class Database {
             return;
         }
         Entry old = stored(key);
+        long lost = open.type().elements(open.tree().takeLoss());
+        if (old != null && (lost > 0 || open.tree().isEmpty())) {
+            all.reporter().onDeletion(index, key, open.tree().isEmpty(), lost);
+        }
         if (!open.tree().isEmpty()) {
             write(
                     old,
@@ -333,12 +339,16 @@ public final class Database {
     /** As {@link #write}, and also discards the pages of the collection that is overwritten. */
     private void overwrite(@Nullable Entry old, Entry entry) {
         write(old, entry);
+        if (old != null) {
+            all.reporter().onReplacement(this, old, hasPassed(entry) ? null : entry);
+        }
         if (old != null && (old.treeId() != entry.treeId() || hasPassed(entry))) {
             discardPages(old);
         }
     }
 
     private void write(@Nullable Entry old, Entry entry) {
+        all.guard(index, entry.key(), true);
         if (all.has(Fix.CACHED_KEYS) && table.isDirty(entry.key())) {
             budget().spend(Budget.KEY_STEPS + (long) entry.value().size() / CACHED_BYTES_OF_STEP);
         } else {
@@ -382,6 +392,7 @@ public final class Database {
         if (old != null) {
             remove(old);
             discardPages(old);
+            all.reporter().onReplacement(this, old, null);
         }
         return old != null;
     }
@@ -397,6 +408,7 @@ public final class Database {
 
     /** Removes a key's entry, but not the stored pages of its collection. */
     private void remove(Entry old) {
+        all.guard(index, old.key(), true);
         budget().changed(0);
         table.delete(old.key());
         stamps.markRemoval(old.key());
@@ -445,15 +457,23 @@ public final class Database {
         budget().limits().checkElement(element.size(), all.context().limits());
     }
 
-    /** Visits the keys in hash order, starting at a hash, until the visitor returns false. */
+    /** Visits the readable keys in hash order, from a hash on, until the visitor returns false. */
     public void scan(long firstHash, Predicate<Entry> visitor) {
+        scan(firstHash, Long.MAX_VALUE, visitor);
+    }
+
+    /** As the other, but ends before {@code endHash}. */
+    public void scan(long firstHash, long endHash, Predicate<Entry> visitor) {
+        KeyRanges readable = all.readable();
         budget().beginScan();
         table.stored()
                 .scan(
                         Entry.storageKey(firstHash, Bytes.EMPTY),
                         item -> {
                             budget().scanned(item);
-                            return visitor.test(Entry.decode(item));
+                            Entry entry = Entry.decode(item);
+                            return (endHash > Entry.HASH_MAX || Entry.hashOf(entry.key()) < endHash)
+                                    && (!readable.contains(entry.key()) || visitor.test(entry));
                         });
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program.data;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.ProgramTable;
 import io.quorate.kv.resp.program.wire.CommandTable;
@@ -47,6 +48,8 @@ public final class Databases {
     private final TouchedKeys touched;
     private final Map<Integer, CachedTable> tables = new TreeMap<>();
     private final @Nullable Database[] opened = new Database[COUNT];
+    private final Reporter reporter = new Reporter();
+    private @Nullable Permit permit;
     private long trimmedAtStep;
 
     /** Opens the databases for one version of the program, with the commands of that version. */
@@ -84,6 +87,9 @@ public final class Databases {
         Reply reply = new Reply(resp3);
         try {
             DataCommand command = commands.of(request);
+            if (permit != null) {
+                refuseIf(permit.check(command.name(), command.access(), index, request));
+            }
             touched.beginCommand(command.access());
             command.handler().run(database, request, reply);
         } catch (RespError e) {
@@ -95,6 +101,40 @@ public final class Databases {
             }
         }
         return reply;
+    }
+
+    /** Reports a denial, and throws its error. Does nothing for null. */
+    public void refuseIf(@Nullable Denial denial) {
+        if (denial != null) {
+            reporter.onDenial(denial);
+            throw denial.error();
+        }
+    }
+
+    /** Sets what the following commands may touch; null for everything. */
+    public void restrictTo(@Nullable Permit restriction) {
+        permit = restriction;
+    }
+
+    /** Null unless the running unit is a restricted user's. */
+    public @Nullable Permit permit() {
+        return permit;
+    }
+
+    /** See {@link Permit#guard}. */
+    void guard(int index, Bytes key, boolean changes) {
+        if (permit != null) {
+            permit.guard(index, key, changes);
+        }
+    }
+
+    /** The keys that the running unit may read. */
+    public KeyRanges readable() {
+        return permit == null ? KeyRanges.ALL : permit.readable();
+    }
+
+    public Reporter reporter() {
+        return reporter;
     }
 
     public CommandTable<DataCommand> commands() {
@@ -141,6 +181,9 @@ public final class Databases {
         for (int index = 0; index < COUNT; index++) {
             Database database = get(index);
             if (table.equals(TABLE_PREFIX + database.tableNumber())) {
+                if (has(Fix.REPORTS)) {
+                    context.emit(new Event.Expired(storageKeys.size()).encode());
+                }
                 for (Bytes storageKey : storageKeys) {
                     database.announce(EventClass.EXPIRED, "expired", Entry.keyIn(storageKey));
                     database.signalReady(Entry.keyIn(storageKey));

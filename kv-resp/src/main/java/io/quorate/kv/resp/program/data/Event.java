@@ -13,6 +13,7 @@ public sealed interface Event {
     byte REPLACED = 'd';
     byte CALLED = 't';
     byte CHANGED = 'c';
+    byte EXPIRED = 'x';
 
     /** A message for the subscribers of a channel, and of the patterns that match it. */
     record Message(Bytes channel, Bytes payload) implements Event {
@@ -43,6 +44,15 @@ public sealed interface Event {
         @Override
         public Bytes encode() {
             return Bytes.wrap(new byte[] {REPLACED, (byte) database});
+        }
+    }
+
+    /** This many keys were removed at their deadlines. */
+    record Expired(long keys) implements Event {
+        @Override
+        public Bytes encode() {
+            return Bytes.wrap(
+                    ByteBuffer.allocate(1 + Long.BYTES).put(EXPIRED).putLong(keys).array());
         }
     }
 
@@ -88,6 +98,7 @@ public sealed interface Event {
             case REPLACED -> new Replaced(encoded.get(1));
             case CALLED -> new Called(encoded.getLong(1), encoded.getLong(1 + Long.BYTES));
             case CHANGED -> Changed.decode(encoded);
+            case EXPIRED -> new Expired(encoded.getLong(1));
             case SHARD_MESSAGE -> decodeMessage(encoded, ShardMessage::new);
             default -> decodeMessage(encoded, Message::new);
         };

@@ -35,7 +35,13 @@ public enum Fix {
     /** A command that fills a key also serves the clients that are blocked on it. */
     HANDOVER(4),
     /** RESTORE counts the groups, consumers and pending entries of a stream towards its limits. */
-    RESTORED_GROUPS(4);
+    RESTORED_GROUPS(4),
+
+    /** A unit may carry a {@link Permit}, which its commands and scripts must keep. */
+    RIGHTS(4),
+
+    /** The program tells the front ends of flushes, large deletions and expired keys. */
+    REPORTS(4);
 
     private static final List<Fix> ALL = List.of(values());
 

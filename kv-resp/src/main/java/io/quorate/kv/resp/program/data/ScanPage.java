@@ -105,6 +105,11 @@ public final class ScanPage {
         return cursor;
     }
 
+    /** Makes the next page begin at a hash, unless this one is full before it. */
+    public void endAt(long hash) {
+        nextCursor = hash > Entry.HASH_MAX ? 0 : hash;
+    }
+
     /** Whether the cursor is above all hashes. */
     public boolean isPastEnd() {
         return Long.compareUnsigned(cursor, Entry.HASH_MAX) > 0;

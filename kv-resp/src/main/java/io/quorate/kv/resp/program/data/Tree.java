@@ -51,6 +51,7 @@ public final class Tree {
     private long id;
     private long lastPageNumber;
     private long size;
+    private long sizeBefore;
     private boolean isChanged;
 
     /** Creates an empty tree. */
@@ -70,6 +71,7 @@ public final class Tree {
                 Page.decode(id == NO_ID ? stored : stored.slice(0, stored.size() - TRAILER_BYTES));
         this.lastPageNumber = id == NO_ID ? 0 : stored.getLong(stored.size() - Long.BYTES);
         this.size = root.total();
+        this.sizeBefore = size;
     }
 
     static long idIn(Bytes stored) {
@@ -91,6 +93,13 @@ public final class Tree {
                                                 .putLong(id)
                                                 .putLong(lastPageNumber)
                                                 .array()));
+    }
+
+    /** How many fewer cells it has than at the last call, or when it was opened. */
+    long takeLoss() {
+        long loss = Math.max(0, sizeBefore - size);
+        sizeBefore = size;
+        return loss;
     }
 
     public long size() {

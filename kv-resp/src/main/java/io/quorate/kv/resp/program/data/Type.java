@@ -37,6 +37,11 @@ public enum Type {
         return (isString() ? STRING : this).name().toLowerCase(Locale.ROOT);
     }
 
+    /** How many elements this many cells of its tree hold. */
+    long elements(long cells) {
+        return isString() ? 0 : this == ZSET ? cells / 2 : cells;
+    }
+
     public boolean isString() {
         return this == STRING || this == LONG_STRING;
     }

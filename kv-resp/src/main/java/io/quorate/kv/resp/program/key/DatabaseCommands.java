@@ -13,6 +13,7 @@ import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The commands on entire databases, and the parts of INFO and WATCH that run in the {@code resp}
@@ -24,12 +25,22 @@ public final class DatabaseCommands {
 
     public static List<DataCommand> all() {
         return List.of(
-                read("dbsize", 1, (db, request, reply) -> reply.integer(db.size())),
+                read("dbsize", 1, DatabaseCommands::size),
                 read("info", -1, DatabaseCommands::sizes),
                 read("watch", -2, DatabaseCommands::stamps),
                 write("flushdb", -1, DatabaseCommands::flush),
                 write("flushall", -1, DatabaseCommands::flushAll),
                 write("swapdb", 3, DatabaseCommands::swap));
+    }
+
+    private static void size(Database db, Request request, Reply reply) {
+        if (db.all().readable().isAll()) {
+            reply.integer(db.size());
+            return;
+        }
+        AtomicLong readable = new AtomicLong();
+        db.scan(0, entry -> readable.incrementAndGet() > 0);
+        reply.integer(readable.get());
     }
 
     private static void sizes(Database db, Request request, Reply reply) {
@@ -55,23 +66,28 @@ public final class DatabaseCommands {
 
     private static void flush(Database db, Request request, Reply reply) {
         checkFlushMode(request);
-        flushDatabase(db);
+        db.all().reporter().onFlush("flushdb", "database " + db.index(), flushDatabase(db));
         reply.ok();
     }
 
     private static void flushAll(Database db, Request request, Reply reply) {
         checkFlushMode(request);
         for (int i = 0; i < Databases.COUNT; i++) {
-            flushDatabase(db.all().get(i));
+            db.all()
+                    .reporter()
+                    .onFlush("flushall", "all databases", flushDatabase(db.all().get(i)));
         }
         reply.ok();
     }
 
-    private static void flushDatabase(Database db) {
-        if (db.all().isTyped() && db.size() > 0) {
+    /** Returns the number of deleted keys; 0 in the versions that have no events. */
+    private static long flushDatabase(Database db) {
+        long keys = db.all().isTyped() ? db.size() : 0;
+        if (keys > 0) {
             signalReplaced(db.all(), db.index());
         }
         db.all().flush(db.index());
+        return keys;
     }
 
     private static void signalReplaced(Databases all, int index) {
@@ -93,6 +109,7 @@ public final class DatabaseCommands {
                 request.integer(
                         2, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid second DB index");
         db.all().swap(Databases.index(first), Databases.index(second));
+        db.all().reporter().onFlush("swapdb", "databases " + first + " and " + second, 0);
         if (db.all().isTyped()) {
             signalReplaced(db.all(), (int) first);
             signalReplaced(db.all(), (int) second);

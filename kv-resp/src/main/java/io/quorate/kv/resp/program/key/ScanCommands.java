@@ -24,6 +24,9 @@ public final class ScanCommands {
      */
     private static final int SAMPLE_KEYS = 8;
 
+    /** About this many keys of others, at most, are passed over for one page of SCAN. */
+    private static final int PASSED_KEYS = 2_048;
+
     private ScanCommands() {}
 
     public static List<DataCommand> all() {
@@ -42,13 +45,28 @@ public final class ScanCommands {
     private static void scan(Database db, Request request, Reply reply) {
         ScanPage page = ScanPage.ofKeys(db, request);
         if (!page.isPastEnd() && (db.all().isTyped() || page.wants(Type.STRING))) {
+            long end = endOfPage(db, page.cursor());
+            page.endAt(end);
             db.scan(
                     page.cursor(),
+                    end,
                     entry ->
                             page.visit(entry.key())
                                     && (!page.wants(entry.type()) || page.add(entry.key(), null)));
         }
         page.write(reply);
+    }
+
+    /**
+     * Bounds the work of a page that passes over unreadable keys. It is a round number, since the
+     * hash of such a key must not become a cursor.
+     */
+    private static long endOfPage(Database db, long cursor) {
+        if (db.all().readable().isAll()) {
+            return Long.MAX_VALUE;
+        }
+        long span = (Entry.HASH_MAX + 1) / Long.highestOneBit(2 * (db.size() / PASSED_KEYS) + 1);
+        return (cursor / span + 1) * span;
     }
 
     private static void randomKey(Database db, Request request, Reply reply) {

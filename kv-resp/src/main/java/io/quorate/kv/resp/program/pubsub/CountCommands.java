@@ -3,6 +3,7 @@ package io.quorate.kv.resp.program.pubsub;
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Database;
+import io.quorate.kv.resp.program.data.Permit;
 import io.quorate.kv.resp.program.wire.Glob;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
@@ -62,7 +63,9 @@ public final class CountCommands {
     private static DataCommand.Handler names(SubscriptionKind kind) {
         return (db, request, reply) -> {
             Glob glob = new Glob(patternOf(request), db.budget()::spend);
-            Set<Bytes> names = new StoredCounts(db).names(kind, glob::matches);
+            Set<Bytes> names =
+                    new StoredCounts(db)
+                            .names(kind, name -> maySee(db, name) && glob.matches(name));
             reply.array(names.size());
             names.forEach(name -> db.budget().addTo(reply, name));
         };
@@ -73,11 +76,28 @@ public final class CountCommands {
             StoredCounts stored = new StoredCounts(db);
             reply.array(2 * (request.size() - 2));
             request.from(2)
-                    .forEach(name -> reply.bulk(name).integer(stored.subscribers(kind, name)));
+                    .forEach(
+                            name ->
+                                    reply.bulk(name)
+                                            .integer(
+                                                    maySee(db, name)
+                                                            ? stored.subscribers(kind, name)
+                                                            : 0));
         };
     }
 
     private static void patterns(Database db, Request request, Reply reply) {
-        reply.integer(new StoredCounts(db).names(SubscriptionKind.PATTERN, name -> true).size());
+        Permit permit = db.all().permit();
+        reply.integer(
+                new StoredCounts(db)
+                        .names(
+                                SubscriptionKind.PATTERN,
+                                name -> permit == null || permit.coversPattern(name))
+                        .size());
+    }
+
+    private static boolean maySee(Database db, Bytes channel) {
+        Permit permit = db.all().permit();
+        return permit == null || permit.maySee(channel);
     }
 }

@@ -4,7 +4,9 @@ import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Databases;
+import io.quorate.kv.resp.program.data.Denial;
 import io.quorate.kv.resp.program.data.Fix;
+import io.quorate.kv.resp.program.data.Permit;
 import io.quorate.kv.resp.program.data.UnitLimits;
 import io.quorate.kv.resp.program.wire.CommandTable;
 import io.quorate.kv.resp.program.wire.Reply;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the commands that one script calls. Like a client, a script has its own selected database
@@ -88,14 +91,16 @@ final class ScriptClient {
     }
 
     /**
-     * Implements {@code redis.acl_check_cmd}: returns false only if the script is read-only and the
-     * command writes.
+     * Implements {@code redis.acl_check_cmd}: returns false if the user may not run the command, or
+     * the script is read-only and the command writes.
      *
      * @throws RespError if there is no such command
      */
     boolean permits(Request request) {
-        if (FORBIDDEN.contains(request.word(0)) || isAnsweredHere(request.word(0))) {
+        if (FORBIDDEN.contains(request.word(0))) {
             return true;
+        } else if (isAnsweredHere(request.word(0))) {
+            return denial(request.word(0), null, request) == null;
         }
         DataCommand command =
                 find(request)
@@ -103,7 +108,22 @@ final class ScriptClient {
                                 () ->
                                         new RespError(
                                                 "ERR Invalid command passed to redis.acl_check_cmd()"));
-        return !isReadOnly || command.access() != Access.WRITE;
+        return (!isReadOnly || command.access() != Access.WRITE)
+                && denial(command.name(), command, request) == null;
+    }
+
+    private @Nullable Denial denial(String name, @Nullable DataCommand command, Request request) {
+        Permit permit = databases.permit();
+        if (permit == null) {
+            return null;
+        }
+        if (permit.forbidden().contains(name)) {
+            return Denial.ofCommand(name);
+        }
+        boolean isComplete = command == null ? request.size() == 2 : command.accepts(request);
+        return isComplete
+                ? permit.check(name, command == null ? null : command.access(), database, request)
+                : null;
     }
 
     private Reply dispatch(Request request) {
@@ -112,8 +132,15 @@ final class ScriptClient {
         if (FORBIDDEN.contains(name) && !counts) {
             throw new RespError("ERR This Redis command is not allowed from script");
         } else if (isAnsweredHere(name)) {
+            databases.refuseIf(denial(name, null, request));
             return answer(name, request);
-        } else if (command(request).access() == Access.WRITE && isReadOnly) {
+        }
+        DataCommand command = command(request);
+        Permit permit = databases.permit();
+        if (permit != null && permit.forbidden().contains(command.name())) {
+            databases.refuseIf(Denial.ofCommand(command.name()));
+        }
+        if (command.access() == Access.WRITE && isReadOnly) {
             throw new RespError("ERR Write commands are not allowed from read-only scripts.");
         } else if ((name.equals("xread") || name.equals("xreadgroup")) && blocks(request)) {
             throw new RespError(

@@ -123,6 +123,7 @@ public final class ScriptCommands {
             throw new RespError("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
         }
         texts(db).clear();
+        db.all().reporter().onFlush("script|flush", "all scripts", 0);
         reply.ok();
     }
 

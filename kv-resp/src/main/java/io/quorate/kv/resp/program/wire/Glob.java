@@ -13,6 +13,25 @@ public record Glob(Bytes pattern, LongConsumer steps) {
 
     private static final int MISMATCH = -1;
 
+    /**
+     * A pattern, divided before its first wildcard.
+     *
+     * @param literal what every match begins with, without escapes
+     */
+    public record Start(Bytes literal, Bytes rest) {}
+
+    public static Start startOf(Bytes pattern) {
+        Glob glob = new Glob(pattern, steps -> {});
+        byte[] literal = new byte[pattern.size()];
+        int size = 0;
+        int at = 0;
+        while (at < pattern.size() && !glob.is(at, '*') && !glob.is(at, '?') && !glob.is(at, '[')) {
+            at += glob.isEscape(at) ? 1 : 0;
+            literal[size++] = pattern.get(at++);
+        }
+        return new Start(Bytes.wrap(literal).slice(0, size), pattern.slice(at, pattern.size()));
+    }
+
     public boolean matches(Bytes text) {
         int at = 0;
         int afterStar = MISMATCH;
