@@ -44,6 +44,7 @@ final class Migration {
             requireCollections();
             requireMeant(link, databases);
             warnOfSource(link);
+            target.addUsers(SourceAcl.read(link));
             List<Integer> used = usedDatabases(link.first());
             databases.values().forEach(tally::expect);
             begin();

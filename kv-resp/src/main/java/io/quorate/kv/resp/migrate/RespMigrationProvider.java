@@ -30,7 +30,8 @@ public final class RespMigrationProvider implements MigrationProvider {
     public List<String> details() {
         return List.of(
                 "Stop the writers first: each key is copied as it is at one moment, so writes to the source during the copy may be missed. All databases are copied, unless the URL names one. The source is only read.",
-                "A key appears in the cluster whole or not at all. Each key that is left out is named with the reason, and the exit code is then 1.");
+                "A key appears in the cluster whole or not at all. Each key that is left out is named with the reason, and the exit code is then 1.",
+                "The ACL users come along with their passwords. Each user or rule that is left out is named.");
     }
 
     @Override
