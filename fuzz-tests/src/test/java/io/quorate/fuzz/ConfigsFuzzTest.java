@@ -8,6 +8,7 @@ import io.quorate.server.config.ConfigReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /** Configs, users, keys and the notations of values. No address is resolved or called. */
 class ConfigsFuzzTest extends CombinedTarget {
@@ -41,5 +42,10 @@ class ConfigsFuzzTest extends CombinedTarget {
                         "thrift",
                         "9223372036854775807"));
         return words;
+    }
+
+    @Test
+    void wrongValuesGiveResultsOrCleanRefusals() throws Exception {
+        WrongValues.check(this, seeds());
     }
 }

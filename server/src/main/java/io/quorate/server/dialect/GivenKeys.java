@@ -65,6 +65,15 @@ final class GivenKeys {
         return Optional.ofNullable(left.remove(key));
     }
 
+    /** The first value in a list or table that has one. */
+    Given firstIn(String table) {
+        return left.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(table + "."))
+                .findFirst()
+                .orElseThrow()
+                .getValue();
+    }
+
     /** Renames a key, or a table with all its keys. */
     void rename(String name, String other) {
         for (String key : List.copyOf(left.keySet())) {

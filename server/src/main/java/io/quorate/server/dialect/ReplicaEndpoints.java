@@ -28,7 +28,15 @@ final class ReplicaEndpoints implements Form {
         List<Given> places = new ArrayList<>();
         List<HostPort> endpoints = new ArrayList<>();
         for (String number : keys.numbersIn(ENDPOINTS)) {
-            Given given = keys.take(ENDPOINTS + "." + number).orElseThrow();
+            String key = ENDPOINTS + "." + number;
+            Given given = keys.take(key).orElse(null);
+            if (given == null) {
+                into.problem(
+                        ENDPOINTS,
+                        keys.firstIn(key),
+                        "must have host:port, such as localhost:50051, not a list or table");
+                return;
+            }
             String bare = given.text().strip().replaceFirst("^\\w+://", "").replaceFirst("/$", "");
             Optional<HostPort> endpoint = HostPort.findLenient(bare);
             if (endpoint.isEmpty()) {
