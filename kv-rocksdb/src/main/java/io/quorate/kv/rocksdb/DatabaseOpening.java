@@ -27,11 +27,17 @@ final class DatabaseOpening {
 
     /** Opens a database as the last process left it. */
     static Database writable(Path directory, RocksTuning tuning) throws IOException {
-        return new DatabaseOpening(NativeDatabase.open(directory, tuning), tuning).open(true);
+        ManifestMark.check(directory);
+        NativeDatabase db = NativeDatabase.open(directory, tuning);
+        if (tuning.logged()) {
+            ManifestMark.write(directory);
+        }
+        return new DatabaseOpening(db, tuning).open(true);
     }
 
     /** Opens a database without changing its files. */
     static Database readOnly(Path directory, RocksTuning tuning) throws IOException {
+        ManifestMark.check(directory);
         return new DatabaseOpening(NativeDatabase.openReadOnly(directory, tuning), tuning)
                 .open(false);
     }

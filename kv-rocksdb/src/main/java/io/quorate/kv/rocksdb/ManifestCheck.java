@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -34,12 +35,18 @@ final class ManifestCheck {
 
     private static boolean isPresent(Path directory) throws IOException {
         try {
-            String current =
-                    Files.readString(directory.resolve("CURRENT"), StandardCharsets.ISO_8859_1);
-            return CURRENT.matcher(current).matches()
-                    && Files.size(directory.resolve(current.strip())) > 0;
+            Optional<Path> manifest = current(directory);
+            return manifest.isPresent() && Files.size(manifest.get()) > 0;
         } catch (NoSuchFileException e) {
             return false;
         }
+    }
+
+    /** The manifest that the file {@code CURRENT} names; empty if that file is damaged. */
+    static Optional<Path> current(Path directory) throws IOException {
+        String name = Files.readString(directory.resolve("CURRENT"), StandardCharsets.ISO_8859_1);
+        return CURRENT.matcher(name).matches()
+                ? Optional.of(directory.resolve(name.strip()))
+                : Optional.empty();
     }
 }

@@ -128,6 +128,22 @@ final class DamagedFilesTest {
                 && known.error() instanceof ConsensusError.Corrupt;
     }
 
+    /**
+     * A start adds the tables from its log to the manifest one family at a time. RocksDB notices a
+     * cut between them only if a compaction has removed one of the tables since.
+     */
+    @Test
+    void manifestThatIsShorterThanAfterTheLastStartIsDamage() throws IOException {
+        Path database = filled(true).resolve("db-1");
+        Path manifest = ManifestCheck.current(database).orElseThrow();
+        rewrite(bytes -> Arrays.copyOf(bytes, 600)).apply(manifest);
+        List<String> files = Stores.names(database);
+        assertThatThrownBy(() -> Stores.open(database.getParent(), true))
+                .matches(DamagedFilesTest::isDamage)
+                .hasMessageContaining("its manifest has 600 bytes");
+        assertThat(Stores.names(database)).isEqualTo(files);
+    }
+
     /** As after a manifest that was cut short: older tables, and then the newest log. */
     @Test
     void aGapBeforeTheLastWriteIsDamage() throws IOException {
