@@ -92,14 +92,17 @@ class WrongConfigsTest {
                 Arguments.of(
                         "users without the nodes",
                         THREE + "[server]\nusers = \"users\"\n",
-                        List.of("server.users", "server.node_token_file", "server.tls_trust")),
+                        List.of(
+                                "server.users",
+                                "node.token, which is not there",
+                                "server.tls_trust")),
                 Arguments.of(
                         "settings for users, and no users",
                         THREE
                                 + "[server]\nnode_token_file = \"node.token\"\n"
                                 + "tls_clients = \"optional\"\n[http]\ntls = true\n",
                         List.of(
-                                "server.node_token_file has no effect without",
+                                "node.token, which is not there",
                                 "server.tls_clients has no effect without",
                                 "http.tls needs server.tls_certificate")),
                 Arguments.of(
@@ -136,7 +139,7 @@ class WrongConfigsTest {
                                 "server.tls_key", "/no.key, which is not there",
                                 "server.tls_trust", "/no-ca.crt, which is not there",
                                 "server.users", "/no-users, which is not there",
-                                "server.node_token_file", "/no.token, which is not there",
+                                "node.token, which is not there", "/no.token, which is not there",
                                 "transport.grpc.tls_certificate", "/peer-1.crt, which is not there",
                                 "transport.grpc.tls_key", "/peer.key, which is not there",
                                 "transport.grpc.tls_trust", "/peer-ca.crt, which is not there")),

@@ -167,7 +167,8 @@ class UsersTextTest {
     void rolesIncludeOthersAsDescribed() {
         for (Role role : Role.values()) {
             assertThat(role.includes(role)).isTrue();
-            assertThat(role.includes(Role.READ)).isTrue();
+            assertThat(role.includes(Role.MONITOR)).isTrue();
+            assertThat(role.includes(Role.READ)).isEqualTo(role != Role.MONITOR);
             assertThat(Role.ADMIN.includes(role)).isTrue();
         }
         assertThat(Role.READ.includes(Role.WRITE)).isFalse();

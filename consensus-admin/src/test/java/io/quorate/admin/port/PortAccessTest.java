@@ -31,6 +31,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,13 +46,20 @@ class PortAccessTest {
     private static final List<String> READS =
             Stream.of("Status", "ClusterHealth", "Ping").map(name -> PortClient.KV + name).toList();
 
-    /** All methods of the service, so that none is added without the guard. */
+    /**
+     * All methods of the service but those of key-value servers, so that none is added without the
+     * guard.
+     */
     private static final List<String> ADMINISTRATION =
             MembersRequest.getDescriptor()
                     .getFile()
                     .findServiceByName("AdminService")
                     .getMethods()
                     .stream()
+                    .filter(
+                            method ->
+                                    !Set.of("GetUsers", "SetUsers", "Login")
+                                            .contains(method.getName()))
                     .map(method -> PortClient.ADMIN + method.getName())
                     .toList();
 

@@ -28,6 +28,9 @@ public record Features(Map<ProgramId, String> jars) {
      */
     public static final Features NONE = new Features(Map.of());
 
+    /** The program that stores the users. Only nodes call it. */
+    public static final String USERS_PROGRAM = "quorate-users";
+
     /** The features of this node. */
     public static Features of(Programs programs, boolean agreesToUpgrade) {
         Map<ProgramId, String> jars = new LinkedHashMap<>();

@@ -183,7 +183,9 @@ public final class MemberPrograms {
             return "there is no program '"
                     + name
                     + "', only "
-                    + String.join(", ", names())
+                    + names().stream()
+                            .filter(each -> !each.equals(Features.USERS_PROGRAM))
+                            .collect(Collectors.joining(", "))
                     + "; start every node with its jar in QUORATE_PLUGINS";
         }
         ProgramId newest = versions.first();

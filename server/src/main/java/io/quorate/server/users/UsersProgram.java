@@ -6,6 +6,7 @@ import io.quorate.kv.KvException;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.PlainTable;
 import io.quorate.kv.program.ProgramContext;
+import io.quorate.server.peer.Features;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -21,7 +22,7 @@ import java.util.List;
  */
 public final class UsersProgram implements KvProgram {
 
-    public static final String NAME = "quorate-users";
+    public static final String NAME = Features.USERS_PROGRAM;
 
     private static final String TABLE = "users";
     private static final Bytes KEY = Bytes.utf8("table");

@@ -174,7 +174,7 @@ class AccessTableTest {
                 .serve(
                         new FrontEndContext(
                                 "localhost:0",
-                                tls,
+                                tls.map(files -> files.from(files.load())),
                                 ClientCertificates.OPTIONAL,
                                 1 << 20,
                                 gate.before(protocol, service, Optional.of(service)),
