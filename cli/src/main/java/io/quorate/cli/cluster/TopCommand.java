@@ -58,7 +58,7 @@ public final class TopCommand extends JsonCommand {
             if (json()) {
                 out().println(TopJson.of(first));
             } else if (once || !Terminal.isTerminal(out())) {
-                new TopText(first, rows).print(out());
+                print(first);
             } else {
                 return EndedByShutdown.run(() -> refresh(client, first));
             }
@@ -84,7 +84,15 @@ public final class TopCommand extends JsonCommand {
 
     private void show(TopReply top) {
         out().print(StatusCommand.CLEAR_SCREEN);
-        new TopText(top, rows).print(out());
+        print(top);
+    }
+
+    private void print(TopReply top) {
+        int keyLengthMax =
+                Terminal.isTerminal(out())
+                        ? Math.max(24, Terminal.columns() / 2)
+                        : Integer.MAX_VALUE;
+        new TopText(top, rows, keyLengthMax).print(out());
     }
 
     private static TopReply ask(KvClient client) {

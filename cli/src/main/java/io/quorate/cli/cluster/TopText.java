@@ -18,8 +18,13 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** The tables of {@code quorate top}, each with at most {@code rows} rows. */
-record TopText(TopReply top, int rows) {
+/**
+ * The tables of {@code quorate top}.
+ *
+ * @param rows the most rows of each
+ * @param keyLengthMax a longer key loses its middle
+ */
+record TopText(TopReply top, int rows, int keyLengthMax) {
 
     private static final String NONE = "-";
 
@@ -36,7 +41,7 @@ record TopText(TopReply top, int rows) {
         }
         printLoads(out, "command", top.getCommandsList(), TopSubject::getCommand);
         printLoads(out, "client", top.getClientsList(), TopText::client);
-        printLoads(out, "key", top.getKeysList(), TopText::key);
+        printLoads(out, "key", top.getKeysList(), this::key);
         printStored(out);
         printSlow(out, "slow request", top.getSlowList(), TopSlowRequest::getMicros);
         printSlow(out, "held up all writes", top.getCulpritsList(), TopSlowRequest::getHeldMicros);
@@ -163,8 +168,16 @@ record TopText(TopReply top, int rows) {
         return all.subList(0, Math.min(rows, all.size()));
     }
 
-    private static String key(TopSubject subject) {
-        return join(subject.getKey(), "in ", subject.getScope());
+    private String key(TopSubject subject) {
+        String key = subject.getKey();
+        if (key.codePointCount(0, key.length()) > keyLengthMax) {
+            int half = (keyLengthMax - 1) / 2;
+            key =
+                    key.substring(0, key.offsetByCodePoints(0, half))
+                            + "…"
+                            + key.substring(key.offsetByCodePoints(key.length(), -half));
+        }
+        return join(key, "in ", subject.getScope());
     }
 
     private static String client(TopSubject subject) {

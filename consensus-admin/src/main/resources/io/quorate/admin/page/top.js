@@ -5,6 +5,7 @@ import { ago, bytes, duration, nodes, number, short, time } from "./words.js";
 
 const ROWS = 8;
 const OLD_SCAN_MILLIS = 5000;
+const RECENT_MILLIS = 300_000;
 const PROTOCOLS = { resp: "Redis" };
 
 export function showTop(top) {
@@ -12,7 +13,8 @@ export function showTop(top) {
   byId("top").hidden = false;
   show(byId("top-stored"), `Stored keys: ${top.stored.map(stored).join(" · ")}`);
   show(byId("top-tables"),
-    table("Held up all writes", ["request", "for", "at"], top.culprits, slow => [request(slow), micros(slow.heldMicros), time(slow.atMillis, true)], "bad"),
+    table("Held up all writes", ["request", "for", "at"], top.culprits, slow => [request(slow), micros(slow.heldMicros), time(slow.atMillis, true)],
+      top.culprits.some(slow => Date.now() - slow.atMillis < RECENT_MILLIS) ? "bad" : null),
     loads("Busiest commands", "command", top.commands, load => named(load.command, protocol(load))),
     loads("Busiest clients", "client", top.clients, load => named(client(load), protocol(load))),
     loads("Busiest keys", "key", top.keys, load => named(load.key, place(load))),

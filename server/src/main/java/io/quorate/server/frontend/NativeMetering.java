@@ -1,8 +1,11 @@
 package io.quorate.server.frontend;
 
+import com.google.protobuf.Message;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.server.access.Gate;
 import io.quorate.server.group.KvGroup;
@@ -10,6 +13,7 @@ import io.quorate.server.meter.MeteredCalls;
 import io.quorate.server.meter.Meters;
 import jakarta.inject.Singleton;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Decides which calls of the native protocol are requests of clients, and meters those. */
@@ -51,12 +55,27 @@ final class NativeMetering {
                 forwards ? forwarding : () -> MeteredCalls.Routing.REDIRECTS);
     }
 
-    /** Meters the calls of a front end, unless it meters its clients' requests itself. */
+    /**
+     * Meters the calls of a front end, unless it meters its clients' requests itself. It may ask
+     * for its meter after it has got this service.
+     */
     KvService ofFrontEnd(String protocol, KvService service) {
         Requester unknown = new Requester("", "", protocol, "");
-        return meters.has(protocol)
-                ? service
-                : new MeteredCalls(service, meters.ofNative(), () -> unknown, forwarding);
+        KvService metered = new MeteredCalls(service, meters.ofNative(), () -> unknown, forwarding);
+        return new KvService() {
+            @Override
+            public <Q extends Message, A extends Message> CompletionStage<A> call(
+                    KvMethod<Q, A> method, Q request) {
+                return (meters.has(protocol) || UNMETERED.contains(method) ? service : metered)
+                        .call(method, request);
+            }
+
+            @Override
+            public <Q extends Message, A extends Message> KvStream open(
+                    KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+                return (meters.has(protocol) ? service : metered).open(method, request, sink);
+            }
+        };
     }
 
     Meters meters() {

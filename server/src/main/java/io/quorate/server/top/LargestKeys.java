@@ -29,7 +29,7 @@ final class LargestKeys {
 
     static final int KEYS_MAX = 20;
 
-    private static final long UNPAUSED_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long UNPAUSED_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final int PAUSE_FACTOR = 9;
 
     /** A scan goes on this long after the last question, and resumes at the next one. */

@@ -111,7 +111,7 @@ final class TopReplies {
                 .clearCulprits()
                 .addAllCulprits(newest(onceEach(all.getCulpritsList()), linesMax))
                 .clearSlow()
-                .addAllSlow(newest(all.getSlowList(), linesMax))
+                .addAllSlow(newest(slowestOfEachBurst(all.getSlowList()), linesMax))
                 .build();
     }
 
@@ -146,6 +146,22 @@ final class TopReplies {
                                 culprit,
                                 (one, other) -> one.getNode() != 0 ? one : other));
         return byPosition.values();
+    }
+
+    /** Keeps one slow pipeline from filling the list. */
+    private static Collection<TopSlowRequest> slowestOfEachBurst(List<TopSlowRequest> requests) {
+        record Burst(int node, TopSubject withoutKey, long second) {}
+        Map<Burst, TopSlowRequest> slowest = new HashMap<>();
+        for (TopSlowRequest request : requests) {
+            slowest.merge(
+                    new Burst(
+                            request.getNode(),
+                            request.getSubject().toBuilder().clearKey().build(),
+                            request.getAtMillis() / 1_000),
+                    request,
+                    (one, other) -> one.getMicros() >= other.getMicros() ? one : other);
+        }
+        return slowest.values();
     }
 
     private static List<TopSlowRequest> newest(Collection<TopSlowRequest> requests, int linesMax) {

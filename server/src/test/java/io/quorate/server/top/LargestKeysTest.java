@@ -87,7 +87,7 @@ class LargestKeysTest {
     void longScanPausesBetweenPagesAndWaitsForTheNextQuestion() {
         keys.pages = 1_000;
         ask(600_000);
-        assertThat(keys.reads).isBetween(600, 650);
+        assertThat(keys.reads).isBetween(750, 800);
         assertThat(scan.found().ageNanos()).isEmpty();
 
         ask(600_000);
