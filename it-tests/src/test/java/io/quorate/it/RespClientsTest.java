@@ -288,6 +288,37 @@ class RespClientsTest {
                 .isInstanceOf(JedisConnectionException.class);
     }
 
+    @Test
+    void aUserMadeAtOneNodeIsKeptToItsKeysAtAnother() throws IOException {
+        start("raft", 3);
+        RedisClient lettuce = RedisClient.create(RedisURI.create("127.0.0.1", port(1)));
+        try (Jedis admin = jedis(0);
+                Jedis app = jedis(1)) {
+            admin.set("other", "secret");
+            admin.aclSetUser("app", "on", "nopass", "~app:*", "&*", "+@all", "db=0");
+            app.auth("app", "any");
+
+            assertThat(app.incr("app:n")).isEqualTo(1);
+            assertThatThrownBy(() -> app.eval("return redis.call('get', 'other')"))
+                    .hasMessageStartingWith("NOPERM");
+            assertThat(admin.aclGetUser("app").getKeys()).contains("~app:*");
+            RedisCommands<String, String> commands = lettuce.connect().sync();
+            assertThat(commands.aclLog().get(0))
+                    .containsEntry("username", "app")
+                    .containsEntry("object", "other");
+            assertThat(commands.aclGetuser("app").toString()).contains("~app:*", "db=0");
+            assertThat(commands.aclCat()).hasSize(21);
+            try (Jedis other = jedis(1)) {
+                assertThat(other.aclLog().get(0).getContext()).isEqualTo("lua");
+            }
+
+            admin.aclSetUser("app", "resetkeys");
+            assertThatThrownBy(() -> app.get("app:n")).hasMessageStartingWith("NOPERM");
+        } finally {
+            lettuce.shutdown();
+        }
+    }
+
     private Jedis overTls(KvTls files) throws GeneralSecurityException, IOException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(files.keyManagers(), files.trustManagers(), null);
