@@ -79,10 +79,13 @@ class RightsTest extends WithUsers {
 
     @Test
     void aPermitEndsWithItsUnit() {
+        Peer blog = newUser("blog", "~blog:* +@all");
         app.send(inScript("set app:a 1"));
+        blog.send(inScript("set app:a 2"));
         admin.send("set other:k v");
 
         assertThat(app.replies() + admin.replies()).isEqualTo("+OK+OK");
+        assertThat(blog.replies()).startsWith(NO_KEY);
     }
 
     @Test

@@ -70,6 +70,7 @@ public final class Client {
     private final LeaderNotices leaderNotices = new LeaderNotices();
     private @Nullable Link link;
 
+    private Privileges ofLastCheck = Privileges.NONE;
     private Habit habit = Habit.NONE;
     private @Nullable CompletableFuture<?> awaited;
     private boolean quitting;
@@ -217,12 +218,14 @@ public final class Client {
 
     private boolean mayKeepListening() {
         Privileges user = privileges();
+        boolean isUnchanged = user.equals(ofLastCheck);
+        ofLastCheck = user;
         return user.rights().isKnown()
                 && (!monitor.isOn() || user.isAdmin())
                 && trackingOptions()
                         .map(options -> TrackingCommands.isPermitted(user, options))
                         .orElse(true)
-                && PubSubCommands.mayKeep(user, subscriber());
+                && (isUnchanged || PubSubCommands.mayKeep(user, subscriber()));
     }
 
     Link link() {

@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Executes each {@link Unit} (a command or transaction) of one program call on the databases. */
-record Interpreter(Databases databases) {
+record Interpreter(Databases databases, PermitFormat permits) {
+
+    Interpreter(Databases databases) {
+        this(databases, new PermitFormat());
+    }
 
     UnitResult run(Unit unit) {
         return run(unit, Interpreter::inline);
@@ -30,7 +34,7 @@ record Interpreter(Databases databases) {
         Permit permit = null;
         for (Unit.Watch watch : unit.watches()) {
             if (watch.isPermit() && databases.has(Fix.RIGHTS)) {
-                permit = PermitFormat.decode(watch.key());
+                permit = permits.decode(watch.key());
             } else if (!holds(watch)) {
                 boolean isMarked = databases.isTyped() && unit.needsVersion() && !watch.isVersion();
                 return new UnitResult(

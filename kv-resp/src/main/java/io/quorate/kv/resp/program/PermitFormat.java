@@ -8,6 +8,7 @@ import io.quorate.kv.resp.program.wire.Text;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a {@link Permit}: a byte that says whether it may destroy, and then lists of strings with
@@ -18,7 +19,10 @@ public final class PermitFormat {
     /** More than the largest table of users can give one user. */
     private static final int ITEMS_MAX = 1 << 19;
 
-    private PermitFormat() {}
+    private Bytes lastEncoded = Bytes.EMPTY;
+    private @Nullable Permit last;
+
+    PermitFormat() {}
 
     public static Bytes encode(Permit permit) {
         List<List<Bytes>> lists =
@@ -45,7 +49,16 @@ public final class PermitFormat {
         return Bytes.wrap(out.array());
     }
 
-    static Permit decode(Bytes encoded) {
+    /** The units of a call often come from one user, so it remembers the last permit. */
+    Permit decode(Bytes encoded) {
+        if (last == null || !encoded.equals(lastEncoded)) {
+            last = parse(encoded);
+            lastEncoded = encoded;
+        }
+        return last;
+    }
+
+    private static Permit parse(Bytes encoded) {
         Fields in = new Fields(encoded, ITEMS_MAX);
         boolean mayDestroy = in.small(0, 1) == 1;
         List<Bytes> databases = in.strings();
