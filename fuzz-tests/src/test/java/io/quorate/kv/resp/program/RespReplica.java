@@ -5,6 +5,7 @@ import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ChargedRun;
 import io.quorate.kv.program.ProgramReplica;
+import io.quorate.kv.resp.program.data.UnitReport;
 import io.quorate.kv.resp.program.wire.InlineRequest;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.Text;
@@ -89,6 +90,10 @@ public final class RespReplica {
                         .filter(UnitResult::ran)
                         .map(UnitResult::replies)
                         .orElse(List.of());
+        if (replies.size() > unit.steps().size()) {
+            UnitReport.decode(replies.get(unit.steps().size()));
+            replies = replies.subList(0, unit.steps().size());
+        }
         for (int i = 0; i < replies.size(); i++) {
             if (!RAW.contains(unit.steps().get(i).request().word(0))) {
                 requireOneValue(Text.of(replies.get(i)));
