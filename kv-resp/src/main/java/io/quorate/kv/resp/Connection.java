@@ -155,7 +155,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
                 abandon();
             }
         } else {
-            if (!heldBack) {
+            if (client.mayProceed(heldBack && !pipeline.isEmpty())) {
                 pipeline.schedule();
             }
             if (client.isQuitting()) {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rights hold on every road to a key or a channel, and change on open connections. */
@@ -180,6 +181,21 @@ class RightsTest extends WithUsers {
         setUser("app", "resetkeys ~app:a");
 
         assertThat(app.ask("exec", "exists app:a")).isEqualTo(NO_KEY + " :0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app, :0", "somebody, :1"})
+    void requestsThatWaitBehindUnreadRepliesDoNotOutliveARight(String changed, String exists) {
+        app.ask("setrange app:big 900000 x");
+        app.reads = false;
+        app.send(("get app:big\r\n").repeat(20) + "set app:late 1").replies();
+        setUser(changed, "resetkeys %R~app:*");
+        app.reads = true;
+        for (int i = 0; i < 20; i++) {
+            app.replies();
+        }
+
+        assertThat(admin.ask("exists app:late")).isEqualTo(exists);
     }
 
     @Test

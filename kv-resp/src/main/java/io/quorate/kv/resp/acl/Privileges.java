@@ -10,6 +10,7 @@ import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.data.Permit;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -102,6 +103,14 @@ public final class Privileges {
 
     public Rights rights() {
         return rights;
+    }
+
+    /** Whether both allow the same, even if they come from different revisions of the users. */
+    public boolean isSameAs(Privileges other) {
+        return rights.role().equals(other.rights.role())
+                && mayWrite == other.mayWrite
+                && Objects.equals(permit, other.permit)
+                && Objects.equals(allowedCommands, other.allowedCommands);
     }
 
     public boolean isAdmin() {

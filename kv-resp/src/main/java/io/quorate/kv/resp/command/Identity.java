@@ -38,6 +38,7 @@ final class Identity {
     private final Channel channel;
     private volatile @Nullable Login login;
     private @Nullable Privileges ofGroup;
+    private @Nullable Privileges ofHeldRequests;
 
     Identity(Server server, Channel channel) {
         this.server = server;
@@ -80,6 +81,20 @@ final class Identity {
         return found;
     }
 
+    /** Notes that authorized requests wait for the client, which may take as long as it likes. */
+    void holdRequests() {
+        if (ofHeldRequests == null) {
+            ofHeldRequests = privileges();
+        }
+    }
+
+    /** Ends {@link #holdRequests}, and returns whether their authorization is still good. */
+    boolean releaseRequests() {
+        Privileges held = ofHeldRequests;
+        ofHeldRequests = null;
+        return held == null || held.isSameAs(current());
+    }
+
     /** Checks a password, and returns the token for {@link #use}. */
     CompletionStage<KvToken> logIn(Requester from, String user, Bytes password) {
         return server.access().logIn(from, caller(Optional.empty()), user, password);
@@ -96,6 +111,7 @@ final class Identity {
         CallerRights rights = new CallerRights(server.access(), caller(Optional.of(token)));
         Rights now = rights.get();
         login = new Login(rights, now.isStored() ? now.user() : "");
+        ofHeldRequests = null;
         recheck();
     }
 
