@@ -188,7 +188,7 @@ class RightsTest extends WithUsers {
     void requestsThatWaitBehindUnreadRepliesDoNotOutliveARight(String changed, String exists) {
         app.ask("setrange app:big 900000 x");
         app.reads = false;
-        app.send(("get app:big\r\n").repeat(20) + "set app:late 1").replies();
+        app.send("get app:big\r\n".repeat(20) + "set app:late 1").replies();
         setUser(changed, "resetkeys %R~app:*");
         app.reads = true;
         for (int i = 0; i < 20; i++) {
