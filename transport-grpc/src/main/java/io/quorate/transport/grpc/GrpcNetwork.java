@@ -59,7 +59,10 @@ final class GrpcNetwork implements Network {
                 : context.threads()
                         .sender(Channel.BULK)
                         .scheduleWithFixedDelay(
-                                tls::reloadIfChanged, nanos, nanos, TimeUnit.NANOSECONDS);
+                                () -> tls.reloadOn(context.threads().workers()),
+                                nanos,
+                                nanos,
+                                TimeUnit.NANOSECONDS);
     }
 
     private record Started(

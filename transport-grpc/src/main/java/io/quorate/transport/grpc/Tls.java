@@ -22,6 +22,8 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -52,6 +54,7 @@ final class Tls {
     private final AtomicReference<@Nullable X509TrustManager> currentTrust =
             new AtomicReference<>();
     private final TlsReload reload;
+    private final AtomicBoolean isReloading = new AtomicBoolean();
 
     /**
      * Loads the files.
@@ -108,8 +111,18 @@ final class Tls {
         return reload;
     }
 
-    void reloadIfChanged() {
-        reload.reloadIfChanged();
+    /** Has a thread that may block check the files, unless an earlier check still runs. */
+    void reloadOn(Executor workers) {
+        if (isReloading.compareAndSet(false, true)) {
+            workers.execute(
+                    () -> {
+                        try {
+                            reload.reloadIfChanged();
+                        } finally {
+                            isReloading.set(false);
+                        }
+                    });
+        }
     }
 
     /**
