@@ -92,6 +92,7 @@ public final class FrontEnds implements NodeService {
 
     @Override
     public void start() {
+        ports.setAdmission(gate.access()::admitsAnonymous);
         MemberAddresses main = new MemberAddresses(engine, peers::clientAddress);
         CallPaths.CallPath path = paths.create(main, main);
         group.peerForwarding()

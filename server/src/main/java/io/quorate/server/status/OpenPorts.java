@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 
 /** The ports that this node has opened, with the addresses at which they listen. Thread-safe. */
 @Singleton
@@ -30,6 +31,8 @@ public final class OpenPorts implements StatusPart {
     private final Map<String, ClientPort> byProtocol = new ConcurrentSkipListMap<>();
     private volatile Optional<String> http = Optional.empty();
 
+    private volatile BooleanSupplier admitsAnonymous = () -> false;
+
     OpenPorts(NodeConfig config) {
         this.config = config;
     }
@@ -37,6 +40,11 @@ public final class OpenPorts implements StatusPart {
     /** Registers a front end, with the counter of its calls. */
     public void add(String protocol, KvFrontEnd frontEnd, LongAdder calls) {
         byProtocol.put(protocol, new ClientPort(frontEnd, frontEnd.address(), calls));
+    }
+
+    /** Sets the test for whether callers need neither a token nor a password. */
+    public void setAdmission(BooleanSupplier admitsAnonymous) {
+        this.admitsAnonymous = admitsAnonymous;
     }
 
     public void setHttpAddress(String address) {
@@ -82,7 +90,7 @@ public final class OpenPorts implements StatusPart {
     private boolean isOpen() {
         ClientAccess access = config.clients();
 
-        return access.users().isEmpty() && !access.needsCertificate();
+        return admitsAnonymous.getAsBoolean() && !access.needsCertificate();
     }
 
     @Override

@@ -144,7 +144,9 @@ class StoredUsersTest {
                     KvClient nobody = KvClient.create(config(nodes, 3, null));
                     KvSession session = shop.session()) {
                 assertRefused("UNAUTHENTICATED", nobody.get("default", OWN, ReadMode.LINEARIZABLE));
-                assertThat(nobody.status(false).join().getNode()).isEqualTo(3);
+                assertThat(nobody.status(false).join().getFrontEndsList())
+                        .isNotEmpty()
+                        .noneMatch(port -> port.getOpen());
                 session.put("default", OWN, OWN).join();
                 assertThat(shop.get("default", OWN, ReadMode.LINEARIZABLE).join()).contains(OWN);
                 assertRefused("PERMISSION_DENIED", shop.put("default", FOREIGN, OWN));
