@@ -3,6 +3,7 @@ package io.quorate.server.users;
 import io.quorate.admin.access.Caller;
 import io.quorate.admin.access.User;
 import io.quorate.admin.access.Users;
+import io.quorate.admin.v1.UserTable;
 import io.quorate.admin.wire.CertificateOwner;
 import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvCaller;
@@ -73,12 +74,13 @@ public final class Callers {
     }
 
     /**
-     * A cluster without any user ignores tokens. One that is open to all ignores certificates, so
-     * that operators do not lose their rights halfway through creating their own user.
+     * A cluster that has never stored a user ignores tokens. One that is open to all ignores
+     * certificates, so that operators do not lose their rights halfway through creating their own
+     * user.
      */
     private static boolean ignoresCredentials(Caller caller, UserIndex users, Rights anonymous) {
         return caller.token().isPresent()
-                ? users.table().getUsersCount() == 0
+                ? users.table().equals(UserTable.getDefaultInstance())
                 : anonymous.has(KvRole.ADMIN);
     }
 

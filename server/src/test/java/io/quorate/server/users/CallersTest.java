@@ -54,7 +54,7 @@ class CallersTest {
     }
 
     @Test
-    void tokenIsIgnoredOnlyWhileThereAreNoUsers() {
+    void tokenIsIgnoredOnlyUntilThereAreUsers() {
         assertThat(identify("stale", null).has(KvRole.ADMIN)).isTrue();
         editor.put(withToken("shop", 0).build());
         assertThat(identify("stale", null).isKnown()).isFalse();
