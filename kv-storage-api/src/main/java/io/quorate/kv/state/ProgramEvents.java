@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.program.AttachmentListener;
+import io.quorate.kv.program.EarlyListener;
 import io.quorate.kv.program.KeyListener;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.program.TableListener;
@@ -17,7 +18,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * Hands the events of programs to this node's listeners. Any thread may add and remove listeners;
  * the applying thread does the rest.
  *
- * <p>Invariant: an event is delivered only after the changes of its command are stored.
+ * <p>Invariant: an event is delivered only after the changes of its command are stored, except to
+ * an {@link EarlyListener}.
  */
 final class ProgramEvents {
 
@@ -106,14 +108,17 @@ final class ProgramEvents {
         }
         List<Bytes> emitted = List.copyOf(events);
         emitted.forEach(event -> changes.reserve(event.size()));
-        pending.add(
-                () -> {
-                    for (Subscription each : subscriptions) {
-                        if (each.program().equals(program)) {
-                            call(() -> each.listener().onEvents(version, emitted));
-                        }
-                    }
-                });
+        deliver(program, version, emitted, true);
+        pending.add(() -> deliver(program, version, emitted, false));
+    }
+
+    private void deliver(String program, long version, List<Bytes> events, boolean isEarly) {
+        for (Subscription each : subscriptions) {
+            if (each.program().equals(program)
+                    && each.listener() instanceof EarlyListener == isEarly) {
+                call(() -> each.listener().onEvents(version, events));
+            }
+        }
     }
 
     /** Queues the attachments of a call. */

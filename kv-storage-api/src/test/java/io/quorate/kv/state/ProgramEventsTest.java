@@ -7,6 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
+import io.quorate.kv.program.EarlyListener;
 import io.quorate.kv.program.ProgramListener;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -69,6 +70,26 @@ class ProgramEventsTest implements ProgramListener {
         rig.tickAt(2_002);
 
         assertThat(seen).containsExactly("2 expired t b", "2 b", "3 expired t a");
+    }
+
+    @Test
+    void earlyListenerGetsAnEventOnceAndBeforeItIsStored() {
+        stopListening.run();
+        rig.versions
+                .programs()
+                .listen(
+                        "test",
+                        new EarlyListener() {
+                            @Override
+                            public void onEvents(long version, List<Bytes> events) {
+                                ProgramEventsTest.this.onEvents(version, events);
+                            }
+
+                            @Override
+                            public void onGap(long version) {}
+                        });
+        rig.change(context -> context.emit(A));
+        assertThat(seen).containsExactly("too early");
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.quorate.admin.v1.UserTable;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
-import io.quorate.kv.program.ProgramListener;
+import io.quorate.kv.program.EarlyListener;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeService;
@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 /**
  * This node's copy of the users in the replicated state. Thread-safe.
  *
- * <p>Invariant: the copy is never older than the commands that the node has finished applying. It
- * may be older than the cluster's state, which a request reaches through the leader; {@link
- * #isCurrent} says whether that is to be feared.
+ * <p>Invariant: the copy is never older than a command that a watch can see. It may be older than
+ * the cluster's state, which a request reaches through the leader; {@link #isCurrent} says whether
+ * that is to be feared.
  */
 @Singleton
 public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPart {
@@ -63,6 +63,7 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
         stopListening = store.programs().listen(UsersProgram.NAME, new Changes());
         loadApplied();
         scheduler.after(0, this::confirmEarly);
+        peers.onClock((peer, millis) -> followPeers());
     }
 
     @Override
@@ -70,7 +71,7 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
         stopListening.run();
     }
 
-    private final class Changes implements ProgramListener {
+    private final class Changes implements EarlyListener {
 
         @Override
         public void onEvents(long version, List<Bytes> events) {
@@ -88,6 +89,16 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
             ProgramCall read = new ProgramCall(UsersProgram.NAME, List.of());
             Bytes record = store.programs().query(read, limits, scheduler.wallMillis());
             adopt(UserRecords.table(record.asByteBuffer()));
+        }
+    }
+
+    /**
+     * Runs after each report of a peer. So the open watches of a node that lags lose their rights
+     * long before it has caught up, or has installed a snapshot.
+     */
+    private void followPeers() {
+        if (confirmedFor.get() != NEVER && !isCurrent()) {
+            tryToConfirm();
         }
     }
 

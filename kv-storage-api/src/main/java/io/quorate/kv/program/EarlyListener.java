@@ -1,0 +1,7 @@
+package io.quorate.kv.program;
+
+/**
+ * A listener that gets the events of a command before any query or watch can see that command or a
+ * later one. The command is decided, but not stored yet. Internal.
+ */
+public interface EarlyListener extends ProgramListener {}
