@@ -42,6 +42,7 @@ public final class NodeAudit implements AuditLog, NodeService {
     private final Scheduler scheduler;
     private final AuditFile file;
     private final Refusals refusals = new Refusals();
+    private final LineBudgets budgets = new LineBudgets();
     private final BlockingQueue<String> waiting = new LinkedBlockingQueue<>(WAITING_LINES_MAX);
     private final AtomicBoolean isWriteDue = new AtomicBoolean();
     private final AtomicBoolean isPeriodOpen = new AtomicBoolean();
@@ -55,12 +56,25 @@ public final class NodeAudit implements AuditLog, NodeService {
 
     @Override
     public void record(Requester who, AuditEvent event) {
+        String line = line(who, event).toString();
+        if (budgets.admits(who.user(), line.length(), event.position().orElseGet(version))) {
+            write(line);
+        }
+        openPeriod();
+    }
+
+    /** As {@link #record}, without a limit, for what only an administrator can do. */
+    public void recordAlways(Requester who, AuditEvent event) {
+        write(line(who, event).toString());
+    }
+
+    private Json line(Requester who, AuditEvent event) {
         Json line =
                 line(word(event.kind()), who, event.action(), event.position())
                         .put("target", bounded(event.target()))
                         .put("outcome", word(event.outcome()));
         event.keys().ifPresent(keys -> line.put("keys", keys));
-        write(line);
+        return line;
     }
 
     @Override
@@ -68,6 +82,10 @@ public final class NodeAudit implements AuditLog, NodeService {
         if (refusals.add(who, reason, bounded(action), bounded(object), scheduler.wallMillis())) {
             write(refusal(who, reason, action, object, 1));
         }
+        openPeriod();
+    }
+
+    private void openPeriod() {
         if (isPeriodOpen.compareAndSet(false, true)) {
             scheduler.after(PERIOD_MILLIS, this::endPeriod);
         }
@@ -78,6 +96,14 @@ public final class NodeAudit implements AuditLog, NodeService {
         Refusals.Unwritten unwritten = refusals.endPeriod();
         for (Refusal each : unwritten.repeated()) {
             write(refusal(each.who(), each.reason(), each.action(), each.object(), each.count()));
+        }
+        for (LineBudgets.LeftOut each : budgets.endPeriod()) {
+            write(
+                    line("records-left-out")
+                            .put("user", each.user())
+                            .put("count", each.count())
+                            .put("first_position", each.firstPosition())
+                            .put("last_position", each.lastPosition()));
         }
         if (unwritten.others() > 0) {
             write(line("refusals-left-out").put("count", unwritten.others()));
@@ -119,7 +145,11 @@ public final class NodeAudit implements AuditLog, NodeService {
     }
 
     private void write(Json line) {
-        if (!waiting.offer(line.toString())) {
+        write(line.toString());
+    }
+
+    private void write(String line) {
+        if (!waiting.offer(line)) {
             LOG.warn("the audit log {} is too slow for {}", file.path(), line);
         }
         if (isWriteDue.compareAndSet(false, true)) {

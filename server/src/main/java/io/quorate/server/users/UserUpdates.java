@@ -5,9 +5,9 @@ import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.access.AuditEvent;
-import io.quorate.kv.protocol.access.AuditLog;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.UserEditor;
+import io.quorate.server.audit.NodeAudit;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -28,9 +28,9 @@ final class UserUpdates {
 
     private final StoredUsers stored;
     private final Callers callers;
-    private final AuditLog audit;
+    private final NodeAudit audit;
 
-    UserUpdates(StoredUsers stored, Callers callers, AuditLog audit) {
+    UserUpdates(StoredUsers stored, Callers callers, NodeAudit audit) {
         this.stored = stored;
         this.callers = callers;
         this.audit = audit;
@@ -79,13 +79,14 @@ final class UserUpdates {
         try {
             revision = await(stored.calls().write(after), true);
         } catch (KvFailure e) {
-            changes.forEach(change -> audit.record(who, event(change, e)));
+            changes.forEach(change -> audit.recordAlways(who, event(change, e)));
             throw e;
         }
         revision.ifPresent(
                 version ->
                         changes.forEach(
-                                change -> audit.record(who, event(change, null).at(version))));
+                                change ->
+                                        audit.recordAlways(who, event(change, null).at(version))));
         return revision;
     }
 
