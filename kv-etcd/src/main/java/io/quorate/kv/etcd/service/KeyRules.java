@@ -59,7 +59,9 @@ final class KeyRules {
     }
 
     static Optional<Lack> delete(Rights rights, DeleteRangeRequest request) {
-        return write(rights, span(request.getKey(), request.getRangeEnd()), request.getPrevKv());
+        KeySpan span = span(request.getKey(), request.getRangeEnd());
+        return write(rights, span, request.getPrevKv())
+                .or(() -> Lack.ofMethodUnless(rights.mayDestroy() || !span.equals(KeySpan.ALL)));
     }
 
     /** Both branches count, whichever runs. */
