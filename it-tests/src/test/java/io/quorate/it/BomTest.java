@@ -14,7 +14,10 @@ class BomTest {
     @Test
     void itManagesEveryModuleThatAnotherMayDependOn() throws IOException {
         String module = "<groupId>io\\.quorate</groupId>\\s*<artifactId>([^<]+)<";
-        List<String> modules = managed("pom.xml", module);
+        List<String> modules =
+                managed("pom.xml", module).stream()
+                        .filter(name -> !name.equals("test-support"))
+                        .toList();
         assertThat(modules).contains("consensus-api");
         assertThat(managed("bom/.flattened-pom.xml", module))
                 .containsExactlyInAnyOrderElementsOf(modules);

@@ -17,6 +17,7 @@ import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Refusal;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.Rights;
+import io.quorate.kv.v1.StatusRequest;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.users.Callers;
 import io.quorate.server.users.CurrentUsers;
@@ -150,7 +151,9 @@ public final class Gate {
         if (denial.isEmpty() && caller.history().filter(isOtherHistory).isPresent()) {
             denial = Optional.of(new Denial(denied(OTHER_HISTORY), Refusal.Reason.LOGIN, ""));
         }
-        if (denial.isEmpty() && KvMethod.administration().contains(method)) {
+        if (denial.isEmpty()
+                && KvMethod.administration().contains(method)
+                && method != KvMethod.LOGIN) {
             denial =
                     guard.closedTo(Callers.of(caller))
                             .map(closed -> KvFailure.answer(closed.detail()))
@@ -167,6 +170,9 @@ public final class Gate {
                 || (isAboutStatus(method, request) && !users.callers().hasFile())) {
             return Optional.empty();
         }
+        if (hashesState(request) && !rights.has(KvRole.READ)) {
+            return lacking(rights, KvRole.READ, "a digest");
+        }
         if (rights.has(method.needs())) {
             return DataRules.closedProgram(rights, request).map(lack -> denial(rights, lack));
         }
@@ -176,14 +182,21 @@ public final class Gate {
                     .or(() -> new DataRules(rights).check(request))
                     .map(lack -> denial(rights, lack));
         }
+        return lacking(rights, method.needs(), method.name());
+    }
+
+    private static Optional<Denial> lacking(Rights rights, KvRole needed, String what) {
         Refusal.Reason reason = rights.isKnown() ? Refusal.Reason.COMMAND : Refusal.Reason.LOGIN;
-        return rights.lacking(method.needs(), method.name())
-                .map(failure -> new Denial(failure, reason, ""));
+        return rights.lacking(needed, what).map(failure -> new Denial(failure, reason, ""));
+    }
+
+    private static boolean hashesState(Message request) {
+        return request instanceof StatusRequest status && status.getDigest();
     }
 
     /** See {@link Callers#forStatus}. */
     static boolean isAboutStatus(KvMethod<?, ?> method, Message request) {
-        return method.needs() == KvRole.MONITOR
+        return (method.needs() == KvRole.MONITOR && !hashesState(request))
                 || (request instanceof WriteRequest write && write.hasDryRun());
     }
 

@@ -1,8 +1,6 @@
 package io.quorate.server.access;
 
 import com.google.protobuf.Message;
-import io.quorate.admin.v1.GetUsersRequest;
-import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -21,6 +19,7 @@ import io.quorate.kv.v1.TopRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -32,6 +31,15 @@ import java.util.function.Supplier;
 record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService target)
         implements KvService {
 
+    private static final Set<KvMethod<?, ?>> NEED_QUORUM =
+            Set.of(
+                    KvMethod.WRITE,
+                    KvMethod.GET_USERS,
+                    KvMethod.SET_USERS,
+                    KvMethod.CHANGE_MEMBERS,
+                    KvMethod.TRANSFER_LEADERSHIP,
+                    KvMethod.CHANGE_ENGINE);
+
     @Override
     public <Q extends Message, A extends Message> CompletionStage<A> call(
             KvMethod<Q, A> method, Q request) {
@@ -40,7 +48,9 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
             return checked(method, request);
         }
         CompletionStage<Void> confirmed =
-                needsQuorum(request) ? gate.current().confirmOnce() : gate.current().tryToConfirm();
+                needsQuorum(method, request)
+                        ? gate.current().confirmOnce()
+                        : gate.current().tryToConfirm();
         return confirmed.thenCompose(now -> checked(method, request));
     }
 
@@ -49,7 +59,7 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
     }
 
     /** The other calls concern only this node, whose users are as new as its data. */
-    private static boolean needsQuorum(Message request) {
+    private static boolean needsQuorum(KvMethod<?, ?> method, Message request) {
         Freshness freshness;
         if (request instanceof GetRequest get) {
             freshness = get.getFreshness();
@@ -60,9 +70,7 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
         } else if (request instanceof ListColumnFamiliesRequest list) {
             freshness = list.getFreshness();
         } else {
-            return request instanceof WriteRequest
-                    || request instanceof GetUsersRequest
-                    || request instanceof UserTable;
+            return NEED_QUORUM.contains(method);
         }
         return freshness.getKind() != Freshness.Kind.STALE;
     }

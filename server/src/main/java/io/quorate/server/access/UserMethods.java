@@ -9,6 +9,7 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.UserEditor;
@@ -24,7 +25,7 @@ record UserMethods(AccessControl access, KvCaller caller, Requester who) {
     CompletionStage<? extends Message> call(Message request) {
         if (request instanceof LoginRequest login) {
             return access.logIn(who, caller, login.getUser(), DataRules.bytes(login.getPassword()))
-                    .thenApply(token -> LoginReply.newBuilder().setToken(token.secret()).build());
+                    .thenApply(this::reply);
         }
         if (request instanceof UserTable table) {
             return access.changeUsers(who, editor -> replace(editor, table))
@@ -35,6 +36,16 @@ record UserMethods(AccessControl access, KvCaller caller, Requester who) {
                                             .build());
         }
         return access.readUsers();
+    }
+
+    private LoginReply reply(KvToken token) {
+        if (access.users().getRevision() == 0 && !access.hasUsersFile()) {
+            throw KvFailure.answer(
+                    KvErrorCode.UNAUTHENTICATED,
+                    "this cluster has no users, and needs no login",
+                    false);
+        }
+        return LoginReply.newBuilder().setToken(token.secret()).build();
     }
 
     private static void replace(UserEditor editor, UserTable table) {

@@ -3,7 +3,6 @@ package io.quorate.server.users;
 import io.quorate.admin.access.Caller;
 import io.quorate.admin.access.User;
 import io.quorate.admin.access.Users;
-import io.quorate.admin.v1.UserTable;
 import io.quorate.admin.wire.CertificateOwner;
 import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvCaller;
@@ -79,9 +78,7 @@ public final class Callers {
      * user.
      */
     private static boolean ignoresCredentials(Caller caller, UserIndex users, Rights anonymous) {
-        return caller.token().isPresent()
-                ? users.table().equals(UserTable.getDefaultInstance())
-                : anonymous.has(KvRole.ADMIN);
+        return caller.token().isPresent() ? users.isUnused() : anonymous.has(KvRole.ADMIN);
     }
 
     private Optional<Rights> withToken(String token, UserIndex users) {
@@ -106,6 +103,10 @@ public final class Callers {
 
     public boolean admitsAnonymous() {
         return anonymous(stored.get()).isPresent();
+    }
+
+    boolean ignoresTokens() {
+        return file.isEmpty() && stored.get().isUnused();
     }
 
     public boolean hasFile() {

@@ -12,6 +12,7 @@ import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.server.thread.Scheduler;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +68,7 @@ final class Logins {
     private final Scheduler scheduler;
     private final Hash hash;
     private final Map<Source, LoginQueue> queues = new LinkedHashMap<>();
+    private final Map<Bytes, CompletableFuture<?>> lastHashes = new HashMap<>();
     private final Cache<Bytes, KvToken> known =
             CacheBuilder.newBuilder().maximumSize(KNOWN_MAX).build();
 
@@ -121,7 +123,7 @@ final class Logins {
             } else if (token != null && isRight(attempt, token)) {
                 attempt.result().complete(token);
             } else {
-                hash.of(secrets, attempt.sha256(), () -> isTooLate(attempt))
+                hashInTurn(source.address(), secrets, attempt)
                         .whenCompleteAsync(
                                 (derived, failure) -> onHashed(source, queue, attempt, derived),
                                 task -> scheduler.after(0, task));
@@ -132,6 +134,20 @@ final class Logins {
         if (queue.pauseMillis == 0) {
             queues.remove(source);
         }
+    }
+
+    /** One address has one hash at a time, so that many names from it delay no other address. */
+    private CompletableFuture<KvToken> hashInTurn(Bytes address, Secrets secrets, Attempt attempt) {
+        CompletableFuture<KvToken> hashed =
+                lastHashes
+                        .getOrDefault(address, CompletableFuture.completedFuture(null))
+                        .handle((token, failure) -> secrets)
+                        .thenCompose(
+                                same -> hash.of(same, attempt.sha256(), () -> isTooLate(attempt)));
+        lastHashes.put(address, hashed);
+        hashed.whenComplete(
+                (token, failure) -> scheduler.after(0, () -> lastHashes.remove(address, hashed)));
+        return hashed;
     }
 
     /** The token is null if the attempt was not hashed, which must pause the queue too. */

@@ -15,6 +15,7 @@ import io.quorate.kv.protocol.access.Refusal;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.protocol.access.UserEditor;
+import io.quorate.kv.protocol.access.UserRules;
 import io.quorate.server.audit.NodeAudit;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.lifecycle.NodeService;
@@ -133,13 +134,20 @@ public final class NodeAccess implements AccessControl, NodeService {
     @Override
     public CompletionStage<KvToken> logIn(
             Requester from, KvCaller caller, String user, Bytes password) {
+        // A login may wait, so it must not hold a name of any length.
+        String name = user.length() <= UserRules.NAME_BYTES_MAX ? user : "";
         return isCurrent()
-                ? check(from, caller, user, password)
-                : stored.tryToConfirm().thenCompose(tried -> check(from, caller, user, password));
+                ? check(from, caller, name, password)
+                : stored.tryToConfirm().thenCompose(tried -> check(from, caller, name, password));
     }
 
     private CompletionStage<KvToken> check(
             Requester from, KvCaller caller, String user, Bytes password) {
+        if (callers.ignoresTokens()) {
+            // The password would stop working as a token once the first user is stored.
+            return CompletableFuture.completedFuture(
+                    KvToken.shown(UserIndex.ANY_PASSWORD + DEFAULT_USER));
+        }
         for (String text : List.of(password.toUtf8(), UserIndex.ANY_PASSWORD + user)) {
             KvToken token = KvToken.shown(text);
             if (identify(caller.withToken(Optional.of(token))).isKnown()) {

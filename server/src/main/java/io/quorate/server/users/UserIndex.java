@@ -83,6 +83,10 @@ public final class UserIndex {
         return table;
     }
 
+    boolean isUnused() {
+        return table.getRevision() == 0 && table.getUsersCount() == 0;
+    }
+
     /** The rights of callers without credentials; empty if they are refused. */
     Optional<Rights> anonymous() {
         return anonymous;

@@ -119,6 +119,7 @@ class DataRulesTest {
             quoteCharacter = '`',
             textBlock =
                     """
+                    false | Status | digest: true
                     true  | Get | @key: 'prices/a'
                     false | Get | @key: 'blog/a'
                     false | Get | column_family: 'g' key: 'shop/a'
@@ -203,7 +204,7 @@ class DataRulesTest {
                                                                 && method.needs()
                                                                         == KvRole.MONITOR))
                 .containsExactlyInAnyOrder(
-                        "Status", "Statistics", "ClusterHealth", "Ping", "dry_run");
+                        "Status", "Statistics", "ClusterHealth", "Ping", "Top", "dry_run");
     }
 
     @Test

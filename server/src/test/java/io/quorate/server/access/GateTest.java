@@ -10,6 +10,7 @@ import io.quorate.admin.access.UsersText;
 import io.quorate.admin.v1.MembersRequest;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.admin.wire.Role;
+import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -202,6 +203,53 @@ class GateTest {
         behind().send(WatchReply.getDefaultInstance());
         assertThat(removed.received).containsExactly("reply", "UNAUTHENTICATED");
         assertThat(behind.cancelled).containsExactly("Watch", "Watch");
+    }
+
+    @Test
+    void noChangeGetsThroughIfTheUsersCannotBeRead() {
+        CurrentUsers unknown =
+                new CurrentUsers() {
+                    @Override
+                    public boolean isCurrent() {
+                        return false;
+                    }
+
+                    @Override
+                    public CompletionStage<Void> confirmOnce() {
+                        return CompletableFuture.failedFuture(
+                                KvFailure.answer("NO_QUORUM", "", false));
+                    }
+
+                    @Override
+                    public CompletionStage<Void> tryToConfirm() {
+                        return CompletableFuture.completedFuture(null);
+                    }
+                };
+        KvAdmission admission =
+                Gates.of(
+                                new Callers(Optional.empty(), () -> UserIndex.EMPTY, () -> NOW),
+                                unknown,
+                                AdminAccess.OPEN,
+                                () -> {})
+                        .before("grpc", behind, Optional.of(behind));
+        for (KvMethod<?, ?> method :
+                List.of(
+                        KvMethod.WRITE,
+                        KvMethod.GET,
+                        KvMethod.CHANGE_MEMBERS,
+                        KvMethod.CHANGE_ENGINE,
+                        KvMethod.TRANSFER_LEADERSHIP,
+                        KvMethod.SET_USERS)) {
+            assertThat(call(admission, method)).as("%s", method).isCompletedExceptionally();
+        }
+        assertThat(call(admission, KvMethod.FOUND)).isCompleted();
+    }
+
+    private static <Q extends Message> CompletionStage<?> call(
+            KvAdmission admission, KvMethod<Q, ?> method) {
+        return admission
+                .servedTo(KvCaller.ofPeer(null, null), method)
+                .call(method, method.request());
     }
 
     @Test

@@ -55,6 +55,9 @@ final class Gates {
                                 Gates.class.getClassLoader(),
                                 new Class<?>[] {AccessControl.class},
                                 (proxy, method, arguments) -> {
+                                    if (method.getName().equals("users")) {
+                                        return UserTable.newBuilder().setRevision(1).build();
+                                    }
                                     onUserCall.run();
                                     return CompletableFuture.completedFuture(
                                             method.getName().equals("logIn")

@@ -204,16 +204,17 @@ class KnownCallersTest {
                     continue;
                 }
                 boolean forAdmins = page.equals("/config");
+                int shown = page.equals("/login") ? 303 : 200;
                 assertThat(get(node, page, null).statusCode()).as(page).isEqualTo(401);
                 assertThat(get(node, page, KvToken.of(TokenText.make("read"))).statusCode())
                         .as(page)
                         .isEqualTo(401);
                 assertThat(get(node, page, token(KvRole.READ)).statusCode())
                         .as(page)
-                        .isEqualTo(forAdmins ? 403 : 200);
+                        .isEqualTo(forAdmins ? 403 : shown);
                 assertThat(get(node, page, token(KvRole.ADMIN)).statusCode())
                         .as(page)
-                        .isEqualTo(200);
+                        .isEqualTo(shown);
             }
             String change = "/log-level?level=info";
             for (KvRole role : KvRole.values()) {

@@ -9,6 +9,8 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.server.thread.ManualScheduler;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -82,6 +84,25 @@ class LoginsTest {
         scheduler.advance(20_000);
         assertThat(lucky).isCompletedExceptionally();
         assertThat(logIn("10.0.0.1", "shop", "right")).as("after the guessing").isCompleted();
+    }
+
+    @Test
+    void oneAddressHasOneHashAtATime() {
+        List<CompletableFuture<KvToken>> running = new ArrayList<>();
+        Logins slow =
+                new Logins(
+                        () -> users,
+                        scheduler,
+                        (secrets, sha256, isTooLate) -> {
+                            running.add(new CompletableFuture<>());
+                            return running.get(running.size() - 1);
+                        });
+        slow.check(Optional.empty(), "shop", Bytes.EMPTY);
+        slow.check(Optional.empty(), "other", Bytes.EMPTY);
+        scheduler.advance(0);
+        assertThat(running).hasSize(1);
+        running.get(0).complete(KvToken.of("wrong"));
+        assertThat(running).hasSize(2);
     }
 
     @Test
