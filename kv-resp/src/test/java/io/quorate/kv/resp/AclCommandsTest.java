@@ -137,6 +137,15 @@ class AclCommandsTest extends WithUsers {
     }
 
     @Test
+    void flushingScriptsIsNoRightToDestroy() {
+        Peer user = newUser("careful", "~* +@all -@dangerous");
+
+        assertThat(node.user("careful").getMayDestroy()).isFalse();
+        assertThat(user.ask("script flush", "flushdb")).startsWith("+OK -NOPERM");
+        assertThat(newUser("narrow", "~a* +@all").ask("script flush")).startsWith("-NOPERM");
+    }
+
+    @Test
     void rightsFromARoleOrAPolicyAreShownAndCannotBeReset() {
         Grant range =
                 Grants.ofRange(Space.REDIS, Text.bytes("a"), Optional.of(Text.bytes("c")))

@@ -27,8 +27,7 @@ import java.util.stream.Stream;
 public final class AclRights {
 
     private static final String SET_USER = "acl|setuser";
-    private static final List<String> FLUSHES =
-            List.of("flushall", "flushdb", "swapdb", "script|flush");
+    private static final List<String> FLUSHES = List.of("flushall", "flushdb", "swapdb");
 
     private final StoredUser original;
     private final boolean wasAdmin;
@@ -142,8 +141,9 @@ public final class AclRights {
                     "Adding a pattern after the * pattern is not valid and does not have any effect. Try '%s' to start with an empty list of patterns"
                             .formatted(space == Space.REDIS ? "resetkeys" : "resetchannels"));
         }
+        Grant keys = grant.build();
         for (Grant same : List.copyOf(own)) {
-            if (Grants.haveSameKeys(same, grant.build())) {
+            if (Grants.haveSameKeys(same, keys)) {
                 grant.setRead(grant.getRead() || same.getRead())
                         .setWrite(grant.getWrite() || same.getWrite());
                 own.remove(same);
@@ -167,6 +167,11 @@ public final class AclRights {
     }
 
     private boolean hasAll(Space space) {
+        // Each added pattern asks this, and uniting all grants takes long.
+        if (Stream.concat(own.stream(), inherited.stream())
+                .noneMatch(grant -> grant.getSpace() == space && grant.getBegin().isEmpty())) {
+            return false;
+        }
         Rights granted = granted();
         return granted.readable(space).isAll() && granted.writable(space).isAll();
     }

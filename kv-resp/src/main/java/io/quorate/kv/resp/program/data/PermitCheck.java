@@ -148,7 +148,7 @@ final class PermitCheck {
     private void destruction() {
         boolean isForAll = command.equals("flushall") || command.equals("script|flush");
         require(
-                permit.mayDestroy()
+                (permit.mayDestroy() || command.equals("script|flush"))
                         && permit.writable().isAll()
                         && (!isForAll || permit.hasAllDatabases()),
                 Denial.Reason.COMMAND,
