@@ -86,6 +86,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     /** Whether requests wait until the client has read more replies. */
     private boolean heldBack;
 
+    /**
+     * Whether authorized requests have waited for the client, which may take as long as it likes.
+     */
+    private boolean hasHeldJobs;
+
     private boolean flushing;
     private boolean inputEnded;
     private boolean ended;
@@ -155,13 +160,22 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
                 abandon();
             }
         } else {
-            if (client.mayProceed(heldBack && !pipeline.isEmpty())) {
-                pipeline.schedule();
-            }
+            schedule();
             if (client.isQuitting()) {
                 client.dismissIfBlocked();
             }
             channel.config().setAutoRead(input.wantsMore(heldBack));
+        }
+    }
+
+    private void schedule() {
+        if (heldBack && !pipeline.isEmpty()) {
+            hasHeldJobs = true;
+        } else if (hasHeldJobs && !pipeline.hasSameRights()) {
+            disconnect("its user's rights have changed while it did not read its replies");
+        } else {
+            hasHeldJobs = false;
+            pipeline.schedule();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
@@ -15,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MetersTest extends WithUsers {
 
@@ -89,6 +92,28 @@ class MetersTest extends WithUsers {
                 .doesNotContain("other");
     }
 
+    @ParameterizedTest
+    @CsvSource({"flushall, 0", "eval redis.call([[flushall]])error() 0, 1"})
+    void aRequestThatOutlastsItsConnectionIsMeteredAndAudited(String request, int failed) {
+        Peer leaver = newUser("leaver", "~* +@all");
+        node.faults.add(
+                run -> {
+                    leaver.channel.close();
+                    node.nanos += SECOND;
+                    return run.get();
+                });
+        leaver.ask(request);
+
+        assertThat(node.meter.slowLog().entries())
+                .singleElement()
+                .matches(entry -> entry.requester().orElseThrow().user().equals("leaver"));
+        assertThat(admin.ask("info commandstats"))
+                .contains(
+                        ":calls=1,usec=1000000,usec_per_call=1000000.00,rejected_calls=0,failed_calls="
+                                + failed);
+        assertThat(node.audited).singleElement().asString().startsWith("leaver FLUSH flushall");
+    }
+
     @Test
     void aWaitIsNotSlow() {
         Peer worker = frontEnd.connect();
@@ -147,17 +172,32 @@ class MetersTest extends WithUsers {
     void theCensusFindsTheKeysOfAllDatabases() {
         admin.ask("eval 'for i=1,450 do redis.call([[set]],i,i) end' 0", "select 15", "hset h f v");
         StoredKeys keys = node.meter.storedKeys().orElseThrow();
+
+        assertThat(keys.count().toCompletableFuture().join()).isEqualTo(451);
+        assertThat(census())
+                .hasSize(451)
+                .last()
+                .matches(size -> size.type().equals("hash") && size.name().scope().equals("db15"));
+    }
+
+    @Test
+    void theCensusDividesAPageThatExceedsTheLimitsOfAQuery() {
+        admin.ask("eval 'for i=1,450 do redis.call([[set]],i,i) end' 0");
+        node.localReplyBytesMax = 500;
+        assertThat(census()).hasSize(450);
+
+        node.localReplyBytesMax = 0;
+        assertThatThrownBy(this::census).hasMessageContaining("exceeds the limits");
+    }
+
+    private List<StoredKeys.Size> census() {
+        StoredKeys keys = node.meter.storedKeys().orElseThrow();
         List<StoredKeys.Size> sizes = new ArrayList<>();
         for (Optional<Bytes> cursor = Optional.of(Bytes.EMPTY); cursor.isPresent(); ) {
             StoredKeys.Page page = keys.page(cursor.get()).toCompletableFuture().join();
             sizes.addAll(page.sizes());
             cursor = page.next();
         }
-
-        assertThat(keys.count().toCompletableFuture().join()).isEqualTo(451);
-        assertThat(sizes)
-                .hasSize(451)
-                .last()
-                .matches(size -> size.type().equals("hash") && size.name().scope().equals("db15"));
+        return sizes;
     }
 }

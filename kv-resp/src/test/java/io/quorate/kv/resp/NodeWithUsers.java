@@ -5,6 +5,7 @@ import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvRole;
@@ -43,6 +44,10 @@ final class NodeWithUsers extends FakeNode
                         }
                     });
     long nanos;
+    int localReplyBytesMax = Integer.MAX_VALUE;
+
+    /** Runs after rights were found, and before they are used. */
+    Runnable onLookUp = () -> {};
 
     /** Not done while the copy of the users is not current. */
     CompletableFuture<Void> confirmation = CompletableFuture.completedFuture(null);
@@ -67,6 +72,13 @@ final class NodeWithUsers extends FakeNode
     }
 
     @Override
+    public CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
+        Bytes sendAsLarge = Bytes.wrap(new byte[] {4, 0, 0, 0, 0});
+        return super.queryLocally(call, pool)
+                .thenApply(reply -> reply.size() > localReplyBytesMax ? sendAsLarge : reply);
+    }
+
+    @Override
     public AccessControl accessControl() {
         return this;
     }
@@ -78,7 +90,9 @@ final class NodeWithUsers extends FakeNode
 
     @Override
     public Rights identify(KvCaller caller) {
-        return identified.computeIfAbsent(caller, this::lookUp);
+        Rights found = identified.computeIfAbsent(caller, this::lookUp);
+        onLookUp.run();
+        return found;
     }
 
     private Rights lookUp(KvCaller caller) {

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,6 +199,22 @@ class RightsTest extends WithUsers {
         assertThat(admin.ask("exists app:late")).isEqualTo(exists);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ping", "reset"})
+    void requestsAreHeldWithTheRightsThatAuthorizedThem(String last) {
+        app.ask("setrange app:big 900000 x");
+        app.reads = false;
+        app.send("get app:big\r\n".repeat(20) + "set app:late 1", last);
+        node.edit(users -> users.put(node.user("app").toBuilder().clearGrants().build()));
+        app.send("ping").replies();
+        app.reads = true;
+        for (int i = 0; i < 20; i++) {
+            app.replies();
+        }
+
+        assertThat(admin.ask("exists app:late")).isEqualTo(":0");
+    }
+
     @Test
     void aRefusedWatchAbortsItsTransaction() {
         assertThat(app.ask("watch other:k", "multi", "set app:a 1", "exec")).contains("EXECABORT");
@@ -212,6 +229,35 @@ class RightsTest extends WithUsers {
 
         assertThat(app.replies()).isEqualTo(NO_KEY);
         assertThat(admin.ask("lrange app:q 0 -1", "exists app:to")).isEqualTo("*1 $6 secret :0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "~app:* ~shared:*, blmove shared:q app:q left left 0",
+        "~* &*, brpoplpush shared:q app:q 0"
+    })
+    void aBlockedMoveThatLosesItsRightPassesNothingOn(String keys, String move) {
+        setUser("app", "resetkeys " + keys);
+        Peer second = logIn("app");
+        app.ask(move);
+        second.ask("blpop app:q 0");
+        setUser("app", "resetkeys ~app:*");
+        admin.ask("rpush shared:q secret");
+
+        assertThat(app.replies()).isEqualTo(NO_KEY);
+        assertThat(second.replies()).isEmpty();
+        assertThat(admin.ask("lrange shared:q 0 -1")).isEqualTo("*1 $6 secret");
+    }
+
+    @Test
+    void theMoveOfAStoredUserKeepsItsPlaceInTheLine() {
+        Peer later = frontEnd.connect();
+        app.ask("blmove app:q app:to left left 0");
+        later.ask("blpop app:q 0");
+        admin.ask("rpush app:q first second");
+
+        assertThat(app.replies()).isEqualTo("$5 first");
+        assertThat(later.replies()).endsWith("second");
     }
 
     @Test
@@ -291,6 +337,41 @@ class RightsTest extends WithUsers {
         node.edit(users -> users.put(node.user("app").toBuilder().clearGrants().build()));
         node.confirmation.complete(null);
         assertThat(app.replies()).isEqualTo(NO_KEY + " $1 x " + NO_KEY);
+    }
+
+    @Test
+    void usersThatBecomeCurrentDuringAGroupAreLookedUpAgain() {
+        node.confirmation = new CompletableFuture<>();
+        node.onLookUp =
+                () -> {
+                    node.onLookUp = () -> {};
+                    node.edit(
+                            users -> users.put(node.user("app").toBuilder().clearGrants().build()));
+                    node.confirmation.complete(null);
+                };
+        node.edit(users -> {});
+
+        assertThat(app.ask("set app:a 1")).isEqualTo(NO_KEY);
+    }
+
+    @Test
+    void aRequestCarriesOnlyTheGrantsThatItNeeds() {
+        setUser(
+                "app",
+                IntStream.range(0, 100)
+                        .mapToObj(i -> "~many:" + i + ":*")
+                        .collect(Collectors.joining(" ")));
+        List<String> logged = new ArrayList<>();
+        node.onWrite = logged::add;
+
+        assertThat(app.ask("mset many:7:a 1 many:99:a 2", "rpush app:l a")).isEqualTo("+OK :1");
+        assertThat(logged).isNotEmpty().allMatch(units -> units.length() < 1_000);
+        assertThat(app.ask("dbsize", inScript("dbsize"), "publish __keyspace@0__:many:7:a del"))
+                .isEqualTo(":3 :3 :0");
+        assertThat(app.ask("keys *", "scan 0")).containsSubsequence("many:7:a", "many:7:a");
+        assertThat(app.ask("randomkey", "sort app:l by nosort get many:7:*"))
+                .doesNotStartWith("$-1")
+                .endsWith("*1 $1 1");
     }
 
     @Test

@@ -32,6 +32,9 @@ public final class Privileges {
                             Stream.of("echo", "ping", "select", "time"))
                     .collect(Collectors.toUnmodifiableSet());
 
+    /** A larger permit is worth cutting down for each unit. */
+    private static final int SMALL_PERMIT_BYTES = 512;
+
     private final Rights rights;
     private final boolean mayRead;
     private final boolean mayWrite;
@@ -160,8 +163,15 @@ public final class Privileges {
         if (ofScripts == null) {
             return unit;
         }
-        Bytes encoded = hasScript(unit) ? ofScripts : ofCommands;
+        Bytes encoded = hasScript(unit) ? ofScripts : permitOfCommands(unit);
         return encoded == null ? unit : unit.restrictedTo(encoded);
+    }
+
+    private @Nullable Bytes permitOfCommands(Unit unit) {
+        if (permit == null || ofCommands == null || ofCommands.size() <= SMALL_PERMIT_BYTES) {
+            return ofCommands;
+        }
+        return PermitExcerpt.of(permit, unit).map(PermitFormat::encode).orElse(ofCommands);
     }
 
     private static boolean hasScript(Unit unit) {

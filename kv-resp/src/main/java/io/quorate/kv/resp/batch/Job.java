@@ -25,6 +25,9 @@ public final class Job {
     /** Hears how a client's request goes. It is called on the connection's event loop. */
     public interface Observer {
 
+        /** Whether the request's user still has the rights with which it was authorized. */
+        boolean hasSameRights();
+
         /**
          * The program has run the unit. This is reported even if the client has gone.
          *
@@ -39,7 +42,7 @@ public final class Job {
         /** The request has blocked until other clients acted, or its timeout passed. */
         void onWaited();
 
-        /** The reply is being sent, or dropped if it is silenced. */
+        /** The reply is being sent, or dropped if it is silenced or the client has gone. */
         void onReply(Bytes start, long bytes);
     }
 
@@ -60,6 +63,7 @@ public final class Job {
     private boolean silent;
     private boolean deferred;
     private boolean brief;
+    private boolean dropped;
     private @Nullable Runnable onTurn;
     private @Nullable Supplier<@Nullable Bytes> poll;
     private @Nullable CompletableFuture<?> awaited;
@@ -176,6 +180,24 @@ public final class Job {
         }
     }
 
+    boolean isAnsweredOrHasSameRights() {
+        return reply != null || observer == null || observer.hasSameRights();
+    }
+
+    /**
+     * Says that the connection has ended. The observer still hears the reply, now or when it comes.
+     */
+    void drop() {
+        dropped = true;
+        onAnswered();
+    }
+
+    private void onAnswered() {
+        if (dropped) {
+            onSent();
+        }
+    }
+
     void onSent() {
         if (observer != null && pieces != null && !pieces.isEmpty()) {
             observer.onReply(pieces.get(0), pieces.stream().mapToLong(Bytes::size).sum());
@@ -224,6 +246,7 @@ public final class Job {
         boolean isLarge = answer.size() > ProgramContext.REPLY_BYTES_MAX;
         pieces = isLarge ? List.of(answer) : null;
         reply = isLarge ? Bytes.EMPTY : answer;
+        onAnswered();
     }
 
     /**
@@ -383,11 +406,15 @@ public final class Job {
                             needsVersion && result.replies().isEmpty()
                                     ? replyOfOldVersion()
                                     : onResult.apply(result);
-            case REFUSED -> refuse(new RespError("ERR " + Text.of(result.replies().get(0))));
+            case REFUSED ->
+                    reply =
+                            onRefusal.apply(
+                                    new RespError("ERR " + Text.of(result.replies().get(0))));
             case SEND_ALONE -> limitBatchSize(1);
             case SEND_AS_LARGE -> makeLarge();
             case ATTACHED -> Objects.requireNonNull(reply, "the attached reply");
         }
+        onAnswered();
     }
 
     private Bytes replyOfOldVersion() {
@@ -398,5 +425,6 @@ public final class Job {
 
     void refuse(RespError error) {
         reply = onRefusal.apply(error);
+        onAnswered();
     }
 }

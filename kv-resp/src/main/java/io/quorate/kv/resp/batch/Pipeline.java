@@ -106,8 +106,15 @@ public final class Pipeline {
 
     /** Drops all jobs. Those in a batch may still take effect. */
     public void clear() {
-        jobs.clear();
         bytes = 0;
+        while (!jobs.isEmpty()) {
+            jobs.removeFirst().drop();
+        }
+    }
+
+    /** Whether each unanswered job's user still has the rights with which it was authorized. */
+    public boolean hasSameRights() {
+        return jobs.stream().allMatch(Job::isAnsweredOrHasSameRights);
     }
 
     /**

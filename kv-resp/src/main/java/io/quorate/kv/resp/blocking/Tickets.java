@@ -112,10 +112,14 @@ final class Tickets {
         if (waiters.refuses(waiter)) {
             return;
         }
+        List<Bytes> words = new ArrayList<>(waiter.request.request().parts());
+        if (!waiter.caller.mayBeServedAhead()) {
+            words.add(0, TicketCommands.ONLY_CALL);
+        }
         write(
                 ticket,
                 waiter.hasWaited ? "resume" : "block",
-                waiter.request.request().parts(),
+                words,
                 reply -> onAttempted(ticket, reply),
                 refusal -> onRefused(ticket, refusal),
                 () -> waiters.disconnect(waiter));

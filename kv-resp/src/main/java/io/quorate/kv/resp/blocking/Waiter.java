@@ -33,6 +33,9 @@ public final class Waiter {
         /** Why the client may no longer run its request; empty if it may. */
         Optional<RespError> refusal();
 
+        /** Whether a push may run the request before {@link #refusal} is asked. */
+        boolean mayBeServedAhead();
+
         /** Closes the connection without a reply. */
         void disconnect();
     }

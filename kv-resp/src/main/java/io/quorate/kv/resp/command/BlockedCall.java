@@ -60,6 +60,13 @@ final class BlockedCall implements Waiter.Caller {
         }
     }
 
+    /** A moved element may be gone from its destination before it can be taken back. */
+    @Override
+    public boolean mayBeServedAhead() {
+        boolean moves = command.name().equals("blmove") || command.name().equals("brpoplpush");
+        return !moves || !client.identity().current().rights().isStored();
+    }
+
     /** Ends the wait with this reply, unless a running attempt finds elements. Thread-safe. */
     void interrupt(Bytes reply) {
         waiters.interrupt(waiter, reply);

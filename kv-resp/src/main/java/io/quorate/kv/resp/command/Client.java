@@ -142,22 +142,6 @@ public final class Client {
         return user.rights().isKnown() && user.mayReceive(channel, payload);
     }
 
-    /**
-     * Whether its decoded requests may run now. They may not while they wait behind unread replies.
-     * If the user's rights have changed meanwhile, the connection is closed.
-     */
-    public boolean mayProceed(boolean isHeldBack) {
-        if (isHeldBack) {
-            identity.holdRequests();
-            return false;
-        }
-        boolean isAuthorized = identity.releaseRequests();
-        if (!isAuthorized) {
-            link().disconnect("its user's rights have changed while it did not read its replies");
-        }
-        return isAuthorized;
-    }
-
     /** Whether the client waits for messages, or for the lines of MONITOR. */
     public boolean isListening() {
         return isSubscribed() || monitor.isOn();

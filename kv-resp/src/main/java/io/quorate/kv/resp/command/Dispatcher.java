@@ -36,6 +36,10 @@ final class Dispatcher {
     private volatile String lastCommand = "NULL";
     private Replies replies = Replies.ON;
     private long arrivalNanos;
+
+    /** Read before a group's rights are looked up, so that it never vouches for older ones. */
+    private boolean hasCurrentUsers;
+
     private @Nullable RespError outage;
     private long outageNanos;
 
@@ -56,6 +60,7 @@ final class Dispatcher {
     }
 
     void beginRequests() {
+        hasCurrentUsers = server.access().isCurrent();
         arrivalNanos = server.meter().nanoTime();
     }
 
@@ -71,7 +76,7 @@ final class Dispatcher {
             }
             return dispatch(null, request, e, arrivalNanos);
         }
-        if (server.access().isCurrent() || !needsCurrentUsers(command)) {
+        if (hasCurrentUsers || !needsCurrentUsers(command)) {
             return dispatch(command, request, null, arrivalNanos);
         }
         boolean hasJustFailed = outage != null && arrivalNanos - outageNanos < OUTAGE_NANOS;

@@ -9,6 +9,7 @@ import io.quorate.kv.protocol.access.CallerRights;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.resp.acl.Privileges;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -20,17 +21,31 @@ import org.jspecify.annotations.Nullable;
 final class Identity {
 
     /** Credentials, with what they were last found to allow. */
-    private static final class Login {
-        final CallerRights rights;
+    final class Login {
+        private final CallerRights rights;
 
         /** The stored user that they have identified at the login; empty for any other. */
-        final String user;
+        private final String user;
 
-        volatile Privileges last = Privileges.NONE;
+        private volatile Privileges last = Privileges.NONE;
 
-        Login(CallerRights rights, String user) {
+        private Login(CallerRights rights, String user) {
             this.rights = rights;
             this.user = user;
+        }
+
+        /** What they allow at this moment. Thread-safe. */
+        Privileges current() {
+            Rights now = rights.get();
+            Privileges known = last;
+            if (now.equals(known.rights())) {
+                return known;
+            }
+            // Once the last user is deleted, its token would pass for the user default.
+            boolean isSameUser = user.isEmpty() || user.equals(now.user());
+            Privileges found = isSameUser ? server.privilegesOf(now) : Privileges.NONE;
+            last = found;
+            return found;
         }
     }
 
@@ -38,7 +53,6 @@ final class Identity {
     private final Channel channel;
     private volatile @Nullable Login login;
     private @Nullable Privileges ofGroup;
-    private @Nullable Privileges ofHeldRequests;
 
     Identity(Server server, Channel channel) {
         this.server = server;
@@ -66,33 +80,12 @@ final class Identity {
     /** What the client may do at this moment. Thread-safe. */
     Privileges current() {
         Login known = login;
-        if (known == null) {
-            return Privileges.NONE;
-        }
-        Rights rights = known.rights.get();
-        Privileges last = known.last;
-        if (rights.equals(last.rights())) {
-            return last;
-        }
-        // Once the last user is deleted, its token would pass for the user default.
-        boolean isSameUser = known.user.isEmpty() || known.user.equals(rights.user());
-        Privileges found = isSameUser ? server.privilegesOf(rights) : Privileges.NONE;
-        known.last = found;
-        return found;
+        return known == null ? Privileges.NONE : known.current();
     }
 
-    /** Notes that authorized requests wait for the client, which may take as long as it likes. */
-    void holdRequests() {
-        if (ofHeldRequests == null) {
-            ofHeldRequests = privileges();
-        }
-    }
-
-    /** Ends {@link #holdRequests}, and returns whether their authorization is still good. */
-    boolean releaseRequests() {
-        Privileges held = ofHeldRequests;
-        ofHeldRequests = null;
-        return held == null || held.isSameAs(current());
+    /** The credentials that {@link #privileges} has used. */
+    Login login() {
+        return Objects.requireNonNull(login);
     }
 
     /** Checks a password, and returns the token for {@link #use}. */
@@ -111,7 +104,7 @@ final class Identity {
         CallerRights rights = new CallerRights(server.access(), caller(Optional.of(token)));
         Rights now = rights.get();
         login = new Login(rights, now.isStored() ? now.user() : "");
-        ofHeldRequests = null;
+
         recheck();
     }
 

@@ -42,6 +42,7 @@ final class ServedRequest implements Job.Observer, MeteredRequest {
 
     private final Client client;
     private final Privileges user;
+    private final Identity.Login login;
     private final @Nullable ClientCommand command;
     private final String name;
     private final int database;
@@ -62,6 +63,7 @@ final class ServedRequest implements Job.Observer, MeteredRequest {
             Client client, @Nullable ClientCommand command, Request request, long arrivalNanos) {
         this.client = client;
         this.user = client.privileges();
+        this.login = client.identity().login();
         this.command = command;
         this.name = command != null ? command.name() : Commands.nameOf(request);
         this.database = client.database();
@@ -81,6 +83,11 @@ final class ServedRequest implements Job.Observer, MeteredRequest {
             request = null;
         }
         return job.observedBy(this);
+    }
+
+    @Override
+    public boolean hasSameRights() {
+        return user.isSameAs(login.current());
     }
 
     @Override

@@ -10,6 +10,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -223,6 +225,12 @@ class EveryCommandTest extends WithUsers {
     @Test
     void aReaderChangesNothing() {
         setUser("u", "on %R~other:* ~app:* +@all");
+        // With so many grants, each request carries only an excerpt of the permit.
+        setUser(
+                "u",
+                IntStream.range(0, 20)
+                        .mapToObj(i -> "~many:" + i)
+                        .collect(Collectors.joining(" ")));
         forEachForm(
                 form -> {
                     for (String request :

@@ -114,7 +114,8 @@ public final class Handover {
             return false;
         }
         long links = request.keys().size() - 1L;
-        if (!allowance.isLeft()
+        if (ticket.isOnlyCalled()
+                || !allowance.isLeft()
                 || !allowance.take(request.request().bytes() + LINK_BYTES * links)
                 || !request.mayRunAhead(db, key, allowance)) {
             call(ticket);

@@ -7,6 +7,7 @@ import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.Text;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,13 +16,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * A blocked client, as a row of its front end's enrolment with the letter {@code w} and its number.
  * The row has {@link Strings}: three bytes for the database, the RESP version and whether it is
- * served, then the five fields of its parcel if it is, and then the request.
+ * served, and a fourth if it is only called; then the five fields of its parcel if it is, and then
+ * the request.
  *
  * @param id the key of its row
+ * @param isOnlyCalled whether its request runs only when its front end asks for that
  * @param parcel null while it is in the lines of its keys
  */
 record Ticket(
-        Bytes id, int database, boolean resp3, BlockingRequest request, @Nullable Parcel parcel) {
+        Bytes id,
+        int database,
+        boolean resp3,
+        BlockingRequest request,
+        boolean isOnlyCalled,
+        @Nullable Parcel parcel) {
 
     private static final char LETTER = 'w';
 
@@ -55,16 +63,16 @@ record Ticket(
                 header.get(0),
                 header.get(1) == 3,
                 BlockingRequest.of(request).orElseThrow(),
+                header.size() > 3,
                 parcel);
     }
 
     Bytes encode() {
         List<Bytes> fields = new ArrayList<>();
-        fields.add(
-                Bytes.wrap(
-                        new byte[] {
-                            (byte) database, (byte) (resp3 ? 3 : 2), (byte) (parcel == null ? 0 : 1)
-                        }));
+        byte[] header = {
+            (byte) database, (byte) (resp3 ? 3 : 2), (byte) (parcel == null ? 0 : 1), 1
+        };
+        fields.add(Bytes.wrap(Arrays.copyOf(header, isOnlyCalled ? 4 : 3)));
         if (parcel != null) {
             fields.addAll(List.of(parcel.reply(), parcel.key(), parcel.before(), parcel.after()));
             fields.add(
@@ -93,6 +101,6 @@ record Ticket(
     }
 
     Ticket with(Parcel served) {
-        return new Ticket(id, database, resp3, request, served);
+        return new Ticket(id, database, resp3, request, isOnlyCalled, served);
     }
 }

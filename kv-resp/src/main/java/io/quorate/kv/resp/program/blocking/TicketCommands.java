@@ -3,10 +3,12 @@ package io.quorate.kv.resp.program.blocking;
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.DataCommand;
 import io.quorate.kv.resp.program.data.Database;
+import io.quorate.kv.resp.program.data.Fix;
 import io.quorate.kv.resp.program.wire.Replies;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
+import io.quorate.kv.resp.program.wire.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +17,11 @@ import java.util.Optional;
  * with {@code CLIENT verb enrolment number}.
  */
 public final class TicketCommands {
+
+    /**
+     * Before a blocking request, says that no push may run it: its front end checks rights first.
+     */
+    public static final Bytes ONLY_CALL = Text.bytes("onlycall");
 
     private TicketCommands() {}
 
@@ -39,15 +46,7 @@ public final class TicketCommands {
         Handover handover = new Handover(db.all());
         Bytes id = idOf(handover, request);
         Optional<Ticket> stored = handover.find(id);
-        Ticket ticket =
-                stored.orElseGet(
-                        () ->
-                                new Ticket(
-                                        id,
-                                        db.index(),
-                                        reply.isResp3(),
-                                        blockingRequest(db, request),
-                                        null));
+        Ticket ticket = stored.orElseGet(() -> newTicket(id, db, request, reply.isResp3()));
         Optional<Bytes> answer =
                 Optional.ofNullable(ticket.parcel())
                         .map(Parcel::reply)
@@ -64,8 +63,14 @@ public final class TicketCommands {
         answer.ifPresentOrElse(reply::raw, reply::nil);
     }
 
-    private static BlockingRequest blockingRequest(Database db, Request request) {
-        Request inner = new Request(request.from(4));
+    private static Ticket newTicket(Bytes id, Database db, Request request, boolean resp3) {
+        boolean isOnlyCalled =
+                db.all().has(Fix.RIGHTS) && request.size() > 5 && request.get(4).equals(ONLY_CALL);
+        Request inner = new Request(request.from(isOnlyCalled ? 5 : 4));
+        return new Ticket(id, db.index(), resp3, blockingRequest(db, inner), isOnlyCalled, null);
+    }
+
+    private static BlockingRequest blockingRequest(Database db, Request inner) {
         return Optional.of(inner)
                 .filter(
                         named ->
