@@ -46,6 +46,15 @@ public record KeyRanges(List<Bytes> bounds) {
         return of(prefix, RangeQuery.afterPrefix(prefix));
     }
 
+    /** Unites by halves, since each union takes time for all ranges so far. */
+    public static KeyRanges unionOf(List<KeyRanges> parts) {
+        int half = parts.size() / 2;
+        if (half == 0) {
+            return parts.isEmpty() ? NONE : parts.get(0);
+        }
+        return unionOf(parts.subList(0, half)).union(unionOf(parts.subList(half, parts.size())));
+    }
+
     public KeyRanges union(KeyRanges other) {
         List<Bytes> candidates = new ArrayList<>(bounds);
         candidates.addAll(other.bounds);

@@ -3,7 +3,9 @@ package io.quorate.kv.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -27,13 +29,14 @@ class KeyRangesTest {
         Random random = new Random(1);
         for (int round = 0; round < 500; round++) {
             boolean[] model = new boolean[KEYS];
-            KeyRanges ranges = KeyRanges.NONE;
+            List<KeyRanges> parts = new ArrayList<>();
             for (int added = random.nextInt(4); added > 0; added--) {
                 int begin = random.nextInt(KEYS);
                 int end = begin + 1 + random.nextInt(KEYS - begin);
                 Arrays.fill(model, begin, end, true);
-                ranges = ranges.union(KeyRanges.of(key(begin), end(end)));
+                parts.add(KeyRanges.of(key(begin), end(end)));
             }
+            KeyRanges ranges = KeyRanges.unionOf(parts);
             for (int begin = 0; begin < KEYS; begin++) {
                 assertThat(ranges.contains(key(begin))).isEqualTo(model[begin]);
                 for (int end = begin + 1; end <= KEYS; end++) {

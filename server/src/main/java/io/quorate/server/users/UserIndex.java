@@ -1,5 +1,6 @@
 package io.quorate.server.users;
 
+import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.ByteString;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -32,9 +34,14 @@ public final class UserIndex {
 
     private static final int SUBJECTS_MAX = 10_000;
 
-    private record Entry(StoredUser user, Rights rights) {}
+    /** The rights are worked out at their first use, since the applying thread builds the index. */
+    private record Entry(StoredUser user, Supplier<Rights> lazily) {
+        Rights rights() {
+            return lazily.get();
+        }
+    }
 
-    private record Token(Rights rights, long untilMillis) {}
+    private record Token(Entry owner, long untilMillis) {}
 
     private final UserTable table;
     private final Map<String, Entry> byName = new HashMap<>();
@@ -64,18 +71,26 @@ public final class UserIndex {
     }
 
     private void add(StoredUser user, Map<String, List<Grant>> policies) {
-        Rights rights =
-                Rights.of(
-                        user,
-                        user.getPoliciesList().stream()
-                                .flatMap(name -> policies.getOrDefault(name, List.of()).stream())
-                                .toList());
-        byName.put(user.getName(), new Entry(user, rights));
+        Supplier<Rights> rights =
+                Suppliers.memoize(
+                        () ->
+                                Rights.of(
+                                        user,
+                                        user.getPoliciesList().stream()
+                                                .flatMap(
+                                                        name ->
+                                                                policies
+                                                                        .getOrDefault(
+                                                                                name, List.of())
+                                                                        .stream())
+                                                .toList()));
+        Entry entry = new Entry(user, rights);
+        byName.put(user.getName(), entry);
         for (ByteString digest : user.getSecrets().getPasswordsList()) {
-            byDigest.put(digest, new Token(rights, 0));
+            byDigest.put(digest, new Token(entry, 0));
         }
         for (Secrets.Token token : user.getSecrets().getTokensList()) {
-            byDigest.put(token.getDigest(), new Token(rights, token.getUntilMillis()));
+            byDigest.put(token.getDigest(), new Token(entry, token.getUntilMillis()));
         }
     }
 
@@ -110,7 +125,8 @@ public final class UserIndex {
             return Optional.empty();
         }
         boolean isValid = token.untilMillis() == 0 || nowMillis < token.untilMillis();
-        return Optional.of(isValid ? token.rights() : Rights.ofUnknown("the token has expired"));
+        return Optional.of(
+                isValid ? token.owner().rights() : Rights.ofUnknown("the token has expired"));
     }
 
     Optional<Rights> withCertificate(X500Principal subject) {

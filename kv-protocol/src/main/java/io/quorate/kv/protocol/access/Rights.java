@@ -9,6 +9,7 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvRole;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +61,10 @@ public final class Rights {
                         ? KvRole.ADMIN
                         : roleNamed(user.getRole()).orElse(KvRole.MONITOR);
         Rights rights = new Rights(user.getName(), Optional.of(role), Optional.empty(), user);
-        user.getGrantsList().forEach(rights::add);
-        ofPolicies.forEach(rights::add);
+        Map<Area, List<KeyRanges>> parts = new HashMap<>();
+        user.getGrantsList().forEach(grant -> add(grant, parts));
+        ofPolicies.forEach(grant -> add(grant, parts));
+        parts.forEach((area, keys) -> rights.granted.put(area, KeyRanges.unionOf(keys)));
         rights.granted.replaceAll(
                 (area, keys) -> keys.union(rights.granted(area.space(), "", area.isForWriting())));
         return rights;
@@ -71,19 +74,14 @@ public final class Rights {
         return Stream.of(KvRole.values()).filter(role -> role.word().equals(word)).findFirst();
     }
 
-    private void add(Grant grant) {
-        KeyRanges keys = Grants.keysOf(grant);
-        if (grant.getRead()) {
-            granted.merge(
-                    new Area(grant.getSpace(), grant.getColumnFamily(), false),
-                    keys,
-                    KeyRanges::union);
-        }
-        if (grant.getWrite()) {
-            granted.merge(
-                    new Area(grant.getSpace(), grant.getColumnFamily(), true),
-                    keys,
-                    KeyRanges::union);
+    private static void add(Grant grant, Map<Area, List<KeyRanges>> parts) {
+        for (boolean isForWriting : new boolean[] {false, true}) {
+            if (isForWriting ? grant.getWrite() : grant.getRead()) {
+                parts.computeIfAbsent(
+                                new Area(grant.getSpace(), grant.getColumnFamily(), isForWriting),
+                                area -> new ArrayList<>())
+                        .add(Grants.keysOf(grant));
+            }
         }
     }
 
