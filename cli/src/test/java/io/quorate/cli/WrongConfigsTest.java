@@ -92,10 +92,7 @@ class WrongConfigsTest {
                 Arguments.of(
                         "users without the nodes",
                         THREE + "[server]\nusers = \"users\"\n",
-                        List.of(
-                                "server.users",
-                                "node.token, which is not there",
-                                "server.tls_trust")),
+                        List.of("server.users", "server.node_token_file", "server.tls_trust")),
                 Arguments.of(
                         "settings for users, and no users",
                         THREE
@@ -139,7 +136,7 @@ class WrongConfigsTest {
                                 "server.tls_key", "/no.key, which is not there",
                                 "server.tls_trust", "/no-ca.crt, which is not there",
                                 "server.users", "/no-users, which is not there",
-                                "node.token, which is not there", "/no.token, which is not there",
+                                "server.node_token_file", "/no.token, which is not there",
                                 "transport.grpc.tls_certificate", "/peer-1.crt, which is not there",
                                 "transport.grpc.tls_key", "/peer.key, which is not there",
                                 "transport.grpc.tls_trust", "/peer-ca.crt, which is not there")),
