@@ -41,12 +41,19 @@ final class GroupStorage implements HostedStorage {
     }
 
     @Override
-    public synchronized void assign(int log, String engine) {
+    public void assign(int log, String engine) {
         Invariant.check(
                 CatalogLogs.groupOf(log) == group,
                 "group %d uses log %d of another group",
                 group,
                 log);
+        // The node's loop asks for logs that are assigned, and must not wait for an allocation.
+        if (!replica().logs().containsKey(log)) {
+            allocate(log, engine);
+        }
+    }
+
+    private synchronized void allocate(int log, String engine) {
         if (!replica().logs().containsKey(log)) {
             int stored = storage.allocate(engine);
             catalog.update(group, replica -> replica.withLog(log, stored));
