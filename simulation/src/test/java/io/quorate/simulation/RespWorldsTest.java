@@ -137,8 +137,8 @@ class RespWorldsTest {
                             .was("reached.add(subscriber);")
                             .is(""),
                     in(STATE + "ProgramEvents", "a batch's events come in reverse order")
-                            .was("pending.add(() -> { for (")
-                            .is("pending.add(0, () -> { for ("),
+                            .was("pending.add(() -> deliver(program")
+                            .is("pending.add(0, () -> deliver(program"),
                     in(STATE + "Sessions", "the retry of a merged write runs again")
                             .was("table.renew(call.session(), call.sequence(), new Rows(changes));")
                             .is(""),
