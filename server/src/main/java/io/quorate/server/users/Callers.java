@@ -13,6 +13,7 @@ import io.quorate.kv.protocol.access.Rights;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies the callers of all protocols and pages: first by the users file, then by the stored
@@ -22,9 +23,12 @@ public final class Callers {
 
     private static final Rights STRANGER = Rights.ofRole("an unknown caller", KvRole.MONITOR);
 
+    private record FileLoad(Users users, long number) {}
+
     private final Optional<? extends Supplier<Users>> file;
     private final Supplier<UserIndex> stored;
     private final Supplier<Instant> clock;
+    private volatile @Nullable FileLoad lastLoad;
 
     public Callers(
             Optional<? extends Supplier<Users>> file,
@@ -111,6 +115,24 @@ public final class Callers {
 
     public boolean hasFile() {
         return file.isPresent();
+    }
+
+    /** A number that grows when the users file has been loaded again. */
+    long fileLoads() {
+        if (file.isEmpty()) {
+            return 0;
+        }
+        Users present = file.get().get();
+        FileLoad last = lastLoad;
+        return last != null && last.users().equals(present) ? last.number() : countLoad();
+    }
+
+    private synchronized long countLoad() {
+        FileLoad last = lastLoad;
+        FileLoad next =
+                new FileLoad(file.orElseThrow().get(), last == null ? 1 : last.number() + 1);
+        lastLoad = next;
+        return next.number();
     }
 
     boolean isInFile(String name) {

@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 @Singleton
 public final class NodeAccess implements AccessControl, NodeService {
 
-    /** The users file and the expiry of tokens are noticed within 2^27 ns, or 0.13 s. */
+    /** The expiry of a token is noticed within 2^27 ns, or 0.13 s. */
     private static final int GENERATION_NANOS_BITS = 27;
 
     private final StoredUsers stored;
@@ -108,7 +108,9 @@ public final class NodeAccess implements AccessControl, NodeService {
 
     @Override
     public long generation() {
-        return stored.revision() + (System.nanoTime() >> GENERATION_NANOS_BITS);
+        return stored.revision()
+                + callers.fileLoads()
+                + (System.nanoTime() >> GENERATION_NANOS_BITS);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
+import io.quorate.server.status.EngineReport;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -48,12 +49,12 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
 
     private Runnable stopListening = () -> {};
 
-    StoredUsers(KvGroup group, VersionedStore store) {
+    StoredUsers(KvGroup group, VersionedStore store, EngineReport report) {
         this.store = store;
         this.limits = group.node().config().kvLimits();
         this.peers = group.node().peers();
         this.scheduler = group.node().scheduler();
-        this.calls = new UserCalls(group);
+        this.calls = new UserCalls(group, report::missingVoters);
         this.once = new SharedAttempt(() -> confirmBy(calls::readOnce));
         this.withRetries = new SharedAttempt(this::read);
     }

@@ -41,12 +41,14 @@ final class UserCalls {
     private final CallLoop loop;
     private final ProgramCalls retrying;
 
-    UserCalls(KvGroup group) {
+    UserCalls(KvGroup group, Supplier<Optional<String>> whyNobodyLeads) {
         this.self = group.node().config().self();
         this.group = group;
         this.own =
                 group.forwardingFor(
-                        new MethodTable(new Failures(member -> "")), member -> "", member -> "");
+                        new MethodTable(new Failures(member -> "", whyNobodyLeads)),
+                        member -> "",
+                        member -> "");
         this.loop = new SchedulerLoop(group.node().scheduler());
         this.retrying = new ProgramCalls(new LeaderFirst(), loop);
     }

@@ -113,6 +113,28 @@ class RoutingTest {
     }
 
     @Test
+    void nodeThatHasNotReadTheUsersYetCountsTheMissingVotersToo() throws IOException {
+        try (TestNodes nodes =
+                TestNodes.replicated(
+                        directory, 3, "consensus.engine=raft", "consensus.storage=wal")) {
+            for (int node = 1; node <= 3; node++) {
+                nodes.stop(node);
+            }
+            nodes.start(1);
+            try (KvClient client = at(nodes, 1, "grpc", Optional.empty())) {
+                TestNodes.await(
+                        () ->
+                                client.status(false)
+                                        .join()
+                                        .getExplanation()
+                                        .contains("1 of 3 voters is up"));
+                assertThatThrownBy(() -> client.now().put("default", KEY, KEY))
+                        .hasMessageContaining("1 of 3 voters is up, 2 are needed");
+            }
+        }
+    }
+
+    @Test
     void votersThatAreMissingAreCounted() throws IOException {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=raft")) {
             int last = nodes.follower();

@@ -63,6 +63,17 @@ class CallersTest {
     }
 
     @Test
+    void eachLoadOfTheFileIsCountedAtOnce() {
+        Users[] loaded = {UsersText.read("")};
+        Callers callers =
+                new Callers(Optional.of(() -> loaded[0]), () -> UserIndex.EMPTY, () -> NOW);
+        long first = callers.fileLoads();
+        assertThat(callers.fileLoads()).isEqualTo(first);
+        loaded[0] = UsersText.read("");
+        assertThat(callers.fileLoads()).isGreaterThan(first);
+    }
+
+    @Test
     void expiredAndDisabledUsersAreUnknown() {
         editor.put(withToken("late", 1_000).build());
         editor.put(withToken("early", 1_001).build());
