@@ -38,6 +38,20 @@ public final class MemoryBudget {
         return used.get();
     }
 
+    /** The size of the largest command that the node's own limits can allow. */
+    private long commandBytesMax() {
+        return bytesMax / 4;
+    }
+
+    /**
+     * A larger command, which a peer has admitted, counts as one of {@link #commandBytesMax}.
+     * Otherwise it might never fit, or would leave nothing for all other shares.
+     */
+    private long charge(int requests, long commandBytes) {
+        return (long) OVERHEAD_BYTES * requests
+                + (requests == 1 ? Math.min(commandBytes, commandBytesMax()) : commandBytes);
+    }
+
     /** The part of the budget that the requests of one queue use. */
     public final class Share {
         private final AtomicLong own = new AtomicLong();
@@ -51,18 +65,10 @@ public final class MemoryBudget {
 
         /**
          * Counts a peer's message or command if it fits. One that is larger than this node's own
-         * commands can be may never fit, so it may exceed a budget that is not yet used up.
+         * commands can be is admitted only to a share that holds little else.
          */
         boolean tryAddFromPeer(int bytes) {
-            if (tryAdd(bytes)) {
-                return true;
-            }
-            boolean mayExceed =
-                    bytes > bytesMax / 4 && own.get() < bytesMax / 4 && used.get() < bytesMax;
-            if (mayExceed) {
-                change((long) OVERHEAD_BYTES + bytes);
-            }
-            return mayExceed;
+            return (bytes <= commandBytesMax() || own.get() < commandBytesMax()) && tryAdd(bytes);
         }
 
         /** Counts several requests whose commands have this total size, if all fit. */
@@ -70,7 +76,7 @@ public final class MemoryBudget {
             if (bytesMax == Long.MAX_VALUE) {
                 return true;
             }
-            long bytes = (long) OVERHEAD_BYTES * requests + commandBytes;
+            long bytes = charge(requests, commandBytes);
             long before;
             do {
                 before = used.get();
@@ -91,7 +97,7 @@ public final class MemoryBudget {
 
         void remove(int requests, long commandBytes) {
             if (bytesMax != Long.MAX_VALUE) {
-                change(-((long) OVERHEAD_BYTES * requests + commandBytes));
+                change(-charge(requests, commandBytes));
             }
         }
 

@@ -27,6 +27,20 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void aPeersMessageAboveTheWholeBudgetLeavesRoomForOwnRequests() {
+        MemoryBudget.Share messages = budget.open();
+
+        assertThat(messages.tryAddFromPeer(9_000_000)).isTrue();
+        assertThat(messages.tryAddFromPeer(9_000_000)).isFalse();
+        MemoryBudget.Share submits = budget.open();
+        assertThat(submits.tryAdd(25_000)).isTrue();
+
+        messages.remove(9_000_000);
+        submits.remove(25_000);
+        assertThat(budget.usedBytes()).isZero();
+    }
+
+    @Test
     void busySharesBecomeEqual() {
         List<MemoryBudget.Share> shares = List.of(budget.open(), budget.open(), budget.open());
         int[] held = shares.stream().mapToInt(MemoryBudgetTest::fill).toArray();

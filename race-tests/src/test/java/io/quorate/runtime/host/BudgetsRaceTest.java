@@ -29,7 +29,7 @@ class BudgetsRaceTest {
                     MemoryBudget budget = new MemoryBudget(BYTES_MAX);
                     MemoryBudget.Share one = budget.open();
                     MemoryBudget.Share other = budget.open();
-                    concurrently(() -> one.tryAdd(6_000), () -> other.tryAdd(6_000));
+                    concurrently(() -> one.tryAdd(2, 5_750), () -> other.tryAdd(2, 5_750));
                     check(
                             budget.usedBytes() > 6_000 && budget.usedBytes() <= BYTES_MAX,
                             "one fits");
