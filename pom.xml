@@ -63,6 +63,7 @@
     <module>process</module>
     <module>consensus-micrometer</module>
     <module>consensus-admin</module>
+    <module>consensus-backup</module>
     <module>shaded</module>
     <module>spring-boot-starter</module>
     <module>bench</module>
@@ -98,6 +99,7 @@
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jagged.version>1.0.0</jagged.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>
     <jetcd.version>0.8.7</jetcd.version>
@@ -186,6 +188,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>consensus-admin</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-backup</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>
@@ -449,6 +456,21 @@
         <groupId>jakarta.inject</groupId>
         <artifactId>jakarta.inject-api</artifactId>
         <version>2.0.1</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-api</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-framework</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-x25519</artifactId>
+        <version>${jagged.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

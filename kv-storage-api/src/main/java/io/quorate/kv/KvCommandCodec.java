@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The encoding of commands in the log.
@@ -32,6 +33,14 @@ public final class KvCommandCodec {
 
     public static Bytes encode(KvCommand command) {
         return command.action().dispatch(new Encoder(command));
+    }
+
+    /**
+     * The {@link KvCommand#timeMillis} of an encoded command; empty if it is too short or has none.
+     */
+    public static OptionalLong timeOf(Bytes command) {
+        long millis = command.size() < 2 + Long.BYTES ? 0 : command.getLong(2);
+        return millis > 0 ? OptionalLong.of(millis) : OptionalLong.empty();
     }
 
     private record Encoder(KvCommand command) implements KvCommand.Action.Handler<Bytes> {

@@ -36,6 +36,17 @@ public interface BatchProgram extends KvProgram {
      */
     List<Bytes> split(Bytes reply, List<Integer> counts);
 
+    /**
+     * The requests in a call that delete or replace many keys at once, each as a short line for an
+     * operator. Runs on any thread, without the state, and for every call in a backup, so it must
+     * be quick. It is no part of the version, and may throw for a malformed call.
+     *
+     * @param arguments as {@link #run} gets them
+     */
+    default List<String> destructiveRequests(List<Bytes> arguments) {
+        return List.of();
+    }
+
     /** The largest reply of a query. It changes no state, so versions need not agree on it. */
     default int queryReplyBytesMax() {
         return ProgramContext.REPLY_BYTES_MAX;

@@ -1,0 +1,62 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Internal: reads the commands in the log of an application's group, without its state. */
+public final class SubmittedCommands {
+    private SubmittedCommands() {}
+
+    /**
+     * The group's time at which a command was submitted or proposed, in milliseconds since 1970.
+     * Empty for one that has none, such as a plain proposal.
+     */
+    public static OptionalLong timeOf(Bytes command) {
+        try {
+            long millis = SessionCommand.isMarked(command) ? millisOfMarked(command) : 0;
+            return millis > 0 ? OptionalLong.of(millis) : OptionalLong.empty();
+        } catch (IllegalArgumentException malformed) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private static long millisOfMarked(Bytes command) {
+        if (!ContextCommand.isOne(command)) {
+            return SessionCommand.decode(command) instanceof SessionCommand.Call call
+                    ? call.timeMillis()
+                    : 0;
+        }
+        ContextCommand context = ContextCommand.decode(command);
+        if (context instanceof ContextCommand.Requiring requiring) {
+            return timeOf(requiring.command()).orElse(0);
+        }
+        if (context instanceof ContextCommand.Fire fire) {
+            return fire.stamp().timeMillis();
+        }
+        return context instanceof ContextCommand.Stamped stamped ? stamped.stamp().timeMillis() : 0;
+    }
+
+    /**
+     * The bytes that the application has submitted; empty for a command of the library.
+     *
+     * @throws IllegalArgumentException if the command is malformed
+     */
+    public static Optional<Bytes> contentOf(Bytes command) {
+        if (!SessionCommand.isMarked(command)) {
+            return Optional.of(command);
+        }
+        if (!ContextCommand.isOne(command)) {
+            return SessionCommand.decode(command) instanceof SessionCommand.Call call
+                    ? Optional.of(call.command())
+                    : Optional.empty();
+        }
+        ContextCommand context = ContextCommand.decode(command);
+        if (context instanceof ContextCommand.Requiring requiring) {
+            return contentOf(requiring.command());
+        }
+        return context instanceof ContextCommand.Stamped stamped
+                ? contentOf(stamped.command())
+                : Optional.empty();
+    }
+}
