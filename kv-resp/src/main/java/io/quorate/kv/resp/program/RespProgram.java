@@ -125,6 +125,11 @@ public final class RespProgram implements BatchProgram {
     }
 
     @Override
+    public List<String> destructiveRequests(List<Bytes> arguments) {
+        return DestructiveRequests.in(arguments.get(arguments.size() - 1));
+    }
+
+    @Override
     public Growth tryOut(ProgramContext context, List<Bytes> arguments) {
         AddingCommands adding = new AddingCommands();
         new RespProgram(version, adding.replaceIn(commands)).run(context, arguments);

@@ -4,10 +4,12 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.data.Fix;
 import io.quorate.kv.resp.program.wire.Request;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ObjIntConsumer;
 
 /**
  * A single command or a transaction, which the program executes atomically. It is not executed if a
@@ -143,5 +145,40 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
         }
 
         return new Unit(resp3, watches, steps);
+    }
+
+    /**
+     * Visits the steps in the first bytes of an encoded unit, each with its number of parts. The
+     * last step may lack parts.
+     */
+    static void decodeStart(Bytes start, ObjIntConsumer<Step> visitor) {
+        ByteBuffer in = start.asByteBuffer();
+        try {
+            in.get();
+            for (int left = in.getInt(); left > 0; left--) {
+                in.get();
+                string(in, start);
+                string(in, start);
+            }
+            for (int left = in.getInt(); left > 0; left--) {
+                int database = in.get();
+                int size = in.getInt();
+                List<Bytes> parts = new ArrayList<>();
+                while (parts.size() < size && in.remaining() >= Integer.BYTES) {
+                    parts.add(string(in, start));
+                }
+                visitor.accept(new Step(database, new Request(parts)), size);
+            }
+        } catch (BufferUnderflowException ended) {
+            // The further steps are not here.
+        }
+    }
+
+    /** Reads as much of a string as there is. */
+    private static Bytes string(ByteBuffer in, Bytes all) {
+        int size = Math.min(in.getInt(), in.remaining());
+        int from = all.size() - in.remaining();
+        in.position(in.position() + size);
+        return all.slice(from, from + size);
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reporter {
 
     /** A deletion of this many keys, or elements, is reported. */
-    private static final int LARGE_DELETION = 1_000;
+    public static final int LARGE_DELETION = 1_000;
 
     private static final int DENIALS_MAX = 8;
     private static final int KEY_BYTES_MAX = 256;

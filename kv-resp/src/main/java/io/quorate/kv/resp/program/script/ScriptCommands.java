@@ -127,7 +127,7 @@ public final class ScriptCommands {
         reply.ok();
     }
 
-    static boolean isFlushMode(String word) {
+    public static boolean isFlushMode(String word) {
         return word.equals("sync") || word.equals("async");
     }
 
