@@ -81,6 +81,14 @@ public interface KvStore extends AutoCloseable {
     }
 
     /**
+     * As {@link #hold}, for an export of the whole state. That is rare, so it may cost as much as a
+     * {@link #view}.
+     */
+    default Optional<HeldState> holdForExport() {
+        return hold();
+    }
+
+    /**
      * Whether the history of many versions may be packed into one entry of this store, so that a
      * write needs far fewer entries. How versions are grouped into these entries differs between
      * replicas, so a store that returns true must compute {@link #digest}, {@link #snapshot} and

@@ -182,11 +182,20 @@ final class MemoryKvStore implements KvStore {
 
     @Override
     public StateSnapshot snapshot() {
+        return new Snapshot(copy());
+    }
+
+    @Override
+    public Optional<HeldState> holdForExport() {
+        return Optional.of(new Snapshot(copy()));
+    }
+
+    private Contents copy() {
         return reading(
                 () -> {
                     TreeMap<String, TreeMap<Bytes, Bytes>> copy = new TreeMap<>();
                     families.forEach((name, family) -> copy.put(name, new TreeMap<>(family)));
-                    return new Snapshot(new Contents(position, copy));
+                    return new Contents(position, copy);
                 });
     }
 
@@ -273,7 +282,13 @@ final class MemoryKvStore implements KvStore {
         }
     }
 
-    private record Snapshot(Contents contents) implements StateSnapshot {
+    private record Snapshot(Contents contents) implements StateSnapshot, HeldState {
+
+        @Override
+        public <T> T read(Function<KvView, T> query) {
+            return query.apply(new MemoryView(contents.position(), contents.families()));
+        }
+
         @Override
         public long position() {
             return contents.position();

@@ -38,7 +38,8 @@ public final class OutgoingStream<A> {
         notifyAll();
     }
 
-    synchronized boolean isCancelled() {
+    /** Whether the receiver has gone. */
+    public synchronized boolean isCancelled() {
         return cancelled;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.kv.protocol;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
@@ -133,6 +134,15 @@ public interface KvNode {
      */
     default CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
         throw new UnsupportedOperationException("this node runs no local queries");
+    }
+
+    /**
+     * Sends an export of one state, which has every write that was acknowledged before. It counts
+     * as one of the node's backups. The caller checks the rights, and writes the audit log.
+     * Internal.
+     */
+    default KvStream export(StateExport export, KvSink<ByteString> sink) {
+        throw new UnsupportedOperationException("this node exports no state");
     }
 
     /** The folder for temporary files, which must be deleted as they are opened. Internal. */

@@ -242,6 +242,11 @@ final class RocksKvStore implements KvStore {
     }
 
     @Override
+    public Optional<HeldState> holdForExport() {
+        return Optional.of(openView(true));
+    }
+
+    @Override
     public boolean packsHistory() {
         return true;
     }

@@ -10,6 +10,7 @@ import io.quorate.kv.ProgramMissingException;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.DeadlineQueries;
 import io.quorate.kv.program.KvProgram;
+import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Programs;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +59,14 @@ final class ProgramQueries {
             throw new KvException(rejected.error());
         }
         return ((KvOutcome.Replied) outcome).reply();
+    }
+
+    <T> T read(
+            String program, StateView state, KvLimits limits, Function<ProgramContext, T> reader) {
+        ProgramRun run = runs.ofQuery(reader(program), state, 0, limits);
+        T result = reader.apply(run);
+        run.draft().rethrowStoreFailure();
+        return result;
     }
 
     private KvOutcome outcome(ProgramRun run, ProgramCall call) {

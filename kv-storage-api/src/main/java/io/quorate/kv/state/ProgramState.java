@@ -175,6 +175,13 @@ public final class ProgramState {
     }
 
     /**
+     * Pins the current state; empty if this kind of store cannot. The caller closes it. Internal.
+     */
+    public Optional<HeldPrograms> pin(KvLimits limits, long nodeMillis) {
+        return queries.pin(programQueries, limits, nodeMillis);
+    }
+
+    /**
      * Throws an {@link OverdueException} if any client column family may have a key that has
      * expired by {@code nodeMillis}, but is not deleted yet.
      */

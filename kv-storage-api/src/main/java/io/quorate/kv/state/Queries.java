@@ -3,7 +3,9 @@ package io.quorate.kv.state;
 import io.quorate.api.Bytes;
 import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
+import io.quorate.kv.HeldState;
 import io.quorate.kv.HeldVersion;
+import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvView;
 import java.util.Optional;
@@ -124,5 +126,24 @@ final class Queries {
         Validity before = validity;
         return store.hold()
                 .map(held -> new HeldRanges(held, view -> open(view, before), version, readers));
+    }
+
+    /** See {@link ProgramState#pin}. */
+    Optional<HeldPrograms> pin(ProgramQueries programs, KvLimits limits, long nodeMillis) {
+        Validity before = validity;
+        Optional<HeldState> state = store.holdForExport();
+        try {
+            return state.map(
+                    held ->
+                            new HeldPrograms(
+                                    held,
+                                    view -> open(view, before),
+                                    programs,
+                                    limits,
+                                    nodeMillis));
+        } catch (RuntimeException e) {
+            state.ifPresent(HeldState::close);
+            throw e;
+        }
     }
 }

@@ -1,21 +1,26 @@
 package io.quorate.server.admin;
 
+import com.google.protobuf.ByteString;
 import io.quorate.admin.service.BackupSender;
 import io.quorate.admin.service.Transfers;
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.protocol.StateExport;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupTaker;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
-import io.quorate.server.kv.ReplicatedDatabase;
 import jakarta.inject.Singleton;
 
 /** Sends backups of this node's state, in a cluster or standalone. */
@@ -24,21 +29,25 @@ public final class Backups {
 
     private final BackupTaker taker;
     private final StateSender sender;
+    private final KvGroup group;
+    private final VersionedStore store;
     private final Transfers.Limit limit = BackupSender.newLimit();
 
     Backups(
             NodeConfig config,
             ConsensusEngine engine,
             VersionedStore store,
-            ReplicatedDatabase database,
+            KvGroup group,
             StateSender sender) {
+        this.group = group;
+        this.store = store;
         this.sender = sender;
         this.taker =
                 BackupTaker.ofServer(
                         BackupOrigin.ofServer(config.cluster(), config.self()),
                         config.dataDirectory(),
                         engine,
-                        () -> database.readVersion(ReadMode.LINEARIZABLE),
+                        () -> group.database().readVersion(ReadMode.LINEARIZABLE),
                         store::view);
     }
 
@@ -48,6 +57,17 @@ public final class Backups {
                 (request, sink) ->
                         sender.begin(
                                 limit, sink, table.failures(), new BackupSender(taker, request)));
+    }
+
+    /** See {@link io.quorate.kv.protocol.KvNode#export}. */
+    public KvStream export(StateExport export, KvSink<ByteString> sink) {
+        Failures failures = new Failures(member -> "");
+        try {
+            return sender.begin(limit, sink, failures, new ExportSender(group, store, export));
+        } catch (ConsensusException refused) {
+            sink.fail(failures.of(refused));
+            return KvStream.NOTHING;
+        }
     }
 
     /** The calls of operators at a standalone node, which has nothing else to administer. */

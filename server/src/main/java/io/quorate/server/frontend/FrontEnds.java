@@ -52,6 +52,7 @@ public final class FrontEnds implements NodeService {
     private final OpenPorts ports;
     private final HealthReports health;
     private final KvGroup group;
+    private final Backups backups;
     private final NativeMetering metering;
 
     FrontEnds(
@@ -69,6 +70,7 @@ public final class FrontEnds implements NodeService {
             KvGroup group,
             NativeMetering metering) {
         this.group = group;
+        this.backups = backups;
         this.metering = metering;
         this.config = config;
         this.engine = engine;
@@ -131,7 +133,15 @@ public final class FrontEnds implements NodeService {
             String protocol, String address, CallPaths.CallPath path, Optional<KvService> admin) {
         KvNode node =
                 new ServedNode(
-                        protocol, path, metering, gate, health, config, group, new LongAdder());
+                        protocol,
+                        path,
+                        metering,
+                        gate,
+                        health,
+                        config,
+                        group,
+                        backups,
+                        new LongAdder());
         KvAdmission admission =
                 new Admission(
                         protocol, gate, path, admin, config.forwards(), node.calls(), metering);

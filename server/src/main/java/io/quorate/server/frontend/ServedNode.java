@@ -1,5 +1,6 @@
 package io.quorate.server.frontend;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
@@ -13,13 +14,17 @@ import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.StateExport;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.meter.RequestMeter;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.access.Gate;
+import io.quorate.server.admin.Backups;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.group.KvGroup;
@@ -39,6 +44,7 @@ record ServedNode(
         HealthReports health,
         NodeConfig config,
         KvGroup group,
+        Backups backups,
         LongAdder calls)
         implements KvNode, AccessControl.Source, RequestMeter.Source {
 
@@ -126,6 +132,11 @@ record ServedNode(
     @Override
     public CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
         return group.queryLocally(call, pool);
+    }
+
+    @Override
+    public KvStream export(StateExport export, KvSink<ByteString> sink) {
+        return backups.export(export, sink);
     }
 
     @Override
