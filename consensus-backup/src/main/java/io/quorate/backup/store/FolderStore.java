@@ -1,16 +1,25 @@
 package io.quorate.backup.store;
 
 import io.quorate.api.support.DurableFiles;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,45 +33,119 @@ import java.util.stream.Stream;
 
 /** Keeps each object as a file below a folder, which all nodes may share. */
 public final class FolderStore implements ObjectStore {
-    /** Begins the names of files that are being written, which are no objects. */
+
+    /** Begins the names of files and folders that are no objects. */
     private static final String HIDDEN = ".";
+
+    /** The age at which a draft is taken for one that a crash has left. */
+    private static final Duration DRAFT_AGE_MAX = Duration.ofDays(1);
+
+    /** The JDK keeps a buffer outside the heap that is as large as a thread's largest transfer. */
+    private static final int TRANSFER_BYTES_MAX = 1 << 20;
+
+    private static final int MOVES_MAX = 10;
 
     private final Path root;
 
+    /** Has the objects that are being written. */
+    private final Path drafts;
+
+    private interface Operation<T> {
+        T run() throws IOException;
+    }
+
     public FolderStore(Path root) {
         this.root = root.toAbsolutePath().normalize();
+        this.drafts = this.root.resolve(HIDDEN + "drafts");
     }
 
     @Override
     public void put(String name, byte[] content) throws IOException {
         Path file = fileOf(name);
-        Path draft = file.resolveSibling(HIDDEN + UUID.randomUUID());
-        DurableFiles.createDirectories(Objects.requireNonNull(file.getParent()));
-        try {
-            try (FileChannel out =
-                    FileChannel.open(
-                            draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                Channels.newOutputStream(out).write(content);
-                out.force(true);
+        Path draft = drafts.resolve(UUID.randomUUID().toString());
+        explained(
+                "write",
+                file,
+                () -> {
+                    DurableFiles.createDirectories(drafts);
+                    try {
+                        write(draft, content);
+                        publish(draft, file);
+                    } finally {
+                        Files.deleteIfExists(draft);
+                    }
+                    return file;
+                });
+    }
+
+    private void write(Path draft, byte[] content) throws IOException {
+        try (FileChannel out =
+                FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            // The time is that of the file server's clock, like those of the other drafts.
+            removeDraftsBefore(Files.getLastModifiedTime(draft).toInstant().minus(DRAFT_AGE_MAX));
+            for (int done = 0; done < content.length; ) {
+                done += out.write(slice(content, done));
             }
-            DurableFiles.move(draft, file);
-        } finally {
-            Files.deleteIfExists(draft);
+            out.force(true);
+        }
+    }
+
+    private static ByteBuffer slice(byte[] content, int from) {
+        return ByteBuffer.wrap(content, from, Math.min(TRANSFER_BYTES_MAX, content.length - from));
+    }
+
+    private void removeDraftsBefore(Instant time) throws IOException {
+        for (String name : childrenOf(HIDDEN + "drafts/")) {
+            try {
+                if (Files.getLastModifiedTime(drafts.resolve(name)).toInstant().isBefore(time)) {
+                    Files.delete(drafts.resolve(name));
+                }
+            } catch (FileSystemException e) {
+                // Another node has finished it, or it belongs to another user.
+            }
+        }
+    }
+
+    private static void publish(Path draft, Path file) throws IOException {
+        for (int moves = 1; ; moves++) {
+            try {
+                DurableFiles.createDirectories(Objects.requireNonNull(file.getParent()));
+                DurableFiles.move(draft, file);
+                return;
+            } catch (NoSuchFileException | FileAlreadyExistsException e) {
+                // A deletion may have removed the folder, which was empty.
+                if (moves == MOVES_MAX) {
+                    throw e;
+                }
+            }
         }
     }
 
     @Override
     public byte[] get(String name, int bytesMax) throws IOException {
         Path file = fileOf(name);
-        if (Files.size(file) > bytesMax) {
-            throw new IOException(file + " has more than " + bytesMax + " bytes");
+        return explained("read", file, () -> read(file, bytesMax));
+    }
+
+    private static byte[] read(Path file, int bytesMax) throws IOException {
+        try (FileChannel in = FileChannel.open(file)) {
+            long size = in.size();
+            if (size > bytesMax) {
+                throw new IOException("it has more than " + bytesMax + " bytes");
+            }
+            byte[] content = new byte[(int) size];
+            for (int done = 0; done < size; done = (int) in.position()) {
+                if (in.read(slice(content, done)) < 0) {
+                    throw new EOFException("it has shrunk meanwhile");
+                }
+            }
+            return content;
         }
-        return Files.readAllBytes(file);
     }
 
     @Override
     public void list(String folder, String after, Predicate<Entry> visitor) throws IOException {
-        visit(folder, after, visitor);
+        explained("list", fileOf(folder), () -> visit(folder, after, visitor));
     }
 
     /** Returns false once the visitor has. */
@@ -103,7 +186,7 @@ public final class FolderStore implements ObjectStore {
     @Override
     public List<String> folders(String folder) throws IOException {
         List<String> folders = new ArrayList<>();
-        for (String child : childrenOf(folder)) {
+        for (String child : explained("list", fileOf(folder), () -> childrenOf(folder))) {
             if (Files.isDirectory(fileOf(folder + child))) {
                 folders.add(child);
             }
@@ -128,8 +211,9 @@ public final class FolderStore implements ObjectStore {
     public void delete(List<String> names) throws IOException {
         Set<Path> parents = new LinkedHashSet<>();
         for (String name : names) {
-            Files.deleteIfExists(fileOf(name));
-            parents.add(fileOf(name).getParent());
+            Path file = fileOf(name);
+            explained("delete", file, () -> Files.deleteIfExists(file));
+            parents.add(file.getParent());
         }
         for (Path parent : parents) {
             removeIfEmpty(parent);
@@ -138,11 +222,44 @@ public final class FolderStore implements ObjectStore {
 
     private void removeIfEmpty(Path folder) throws IOException {
         try {
-            for (Path each = folder; each != null && !each.equals(root); each = each.getParent()) {
+            for (Path each = folder; each != null && isOwnFolder(each); each = each.getParent()) {
                 Files.deleteIfExists(each);
             }
-        } catch (DirectoryNotEmptyException e) {
-            // It stays, and so do those above it.
+        } catch (FileSystemException e) {
+            // It has files, or is a mount point. It stays, and so do those above it.
+        }
+    }
+
+    private boolean isOwnFolder(Path folder) {
+        return folder.startsWith(root)
+                && !folder.equals(root)
+                && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Runs an operation. The JDK's exceptions name a path alone, or a reason alone. */
+    private static <T> T explained(String verb, Path path, Operation<T> operation)
+            throws IOException {
+        String cannot = "cannot " + verb + " " + path + ": ";
+        try {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new ClosedByInterruptException();
+            }
+            return operation.run();
+        } catch (ClosedByInterruptException e) {
+            throw new InterruptedIOException(cannot + "interrupted");
+        } catch (NoSuchFileException e) {
+            throw new NoSuchFileException(path.toString(), null, "no such file or folder");
+        } catch (AccessDeniedException e) {
+            throw new IOException(
+                    cannot
+                            + "access to "
+                            + e.getFile()
+                            + " is denied; check its owner and permissions",
+                    e);
+        } catch (FileAlreadyExistsException | NotDirectoryException e) {
+            throw new IOException(cannot + e.getFile() + " is no folder; check the location", e);
+        } catch (IOException e) {
+            throw new IOException(cannot + e.getMessage(), e);
         }
     }
 
