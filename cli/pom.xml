@@ -43,6 +43,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-backup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>kv-protocol</artifactId>
     </dependency>
     <dependency>
@@ -127,6 +131,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>kv-etcd</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>backup-s3</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

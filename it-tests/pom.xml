@@ -66,6 +66,16 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-backup</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>backup-s3</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>admin-protocol</artifactId>
       <scope>test</scope>
     </dependency>

@@ -40,6 +40,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-backup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>admin-protocol</artifactId>
     </dependency>
     <dependency>

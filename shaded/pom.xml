@@ -41,6 +41,11 @@
       <artifactId>consensus-admin</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-backup</artifactId>
+      <optional>true</optional>
+    </dependency>
 
     <!-- What stays outside: the application's log, annotations, and JNI that fixes a package. -->
     <dependency>
@@ -203,6 +208,10 @@
                 </filter>
               </filters>
               <relocations>
+                <relocation>
+                  <pattern>com.exceptionfactory.</pattern>
+                  <shadedPattern>io.quorate.shaded.com.exceptionfactory.</shadedPattern>
+                </relocation>
                 <relocation>
                   <pattern>com.google.</pattern>
                   <shadedPattern>io.quorate.shaded.com.google.</shadedPattern>

@@ -12,7 +12,7 @@
 
   <artifactId>test-support</artifactId>
   <name>Quorate test support</name>
-  <description>What the tests of several modules share: planted mistakes, and the agent that checks the threads.</description>
+  <description>What the tests of several modules share: planted mistakes, the agent that checks the threads, and an S3 server.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -21,6 +21,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>process</artifactId>
+    </dependency>
     <dependency>
       <groupId>net.bytebuddy</groupId>
       <artifactId>byte-buddy-agent</artifactId>

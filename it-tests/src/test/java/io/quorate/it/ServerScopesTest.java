@@ -39,6 +39,7 @@ class ServerScopesTest {
     private static final Set<String> OF_THE_COMMAND =
             Set.of(
                     "cli",
+                    "backup-s3",
                     "bench",
                     "process",
                     "picocli",

@@ -1,0 +1,142 @@
+package io.quorate.backup.s3;
+
+import io.quorate.api.PemFiles;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.SdkHttpResponse;
+
+/**
+ * Sends the SDK's requests with the JDK's HTTP client. Unlike a blocking socket, that lets a
+ * timeout or an interrupt end a request at any point, also while it writes.
+ */
+final class JdkHttpClient implements SdkHttpClient {
+    /** The JDK's client sets these itself. */
+    private static final Set<String> RESERVED =
+            Set.of("connection", "content-length", "expect", "host");
+
+    private final HttpClient client;
+    private final Duration timeout;
+
+    JdkHttpClient(Optional<Path> caFile, Duration timeout) {
+        HttpClient.Builder builder =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .connectTimeout(timeout);
+        caFile.map(JdkHttpClient::trusting).ifPresent(builder::sslContext);
+        this.client = builder.build();
+        this.timeout = timeout;
+    }
+
+    private static SSLContext trusting(Path caFile) {
+        try {
+            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+            trusted.load(null, null);
+            for (X509Certificate certificate : PemFiles.certificates(caFile)) {
+                trusted.setCertificateEntry("ca" + trusted.size(), certificate);
+            }
+            TrustManagerFactory trust =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(trusted);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw new SetupException(e.getMessage() + "; check the S3 setting ca_file");
+        }
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+        return new ExecutableHttpRequest() {
+            @Override
+            public HttpExecuteResponse call() throws IOException {
+                return send(request);
+            }
+
+            @Override
+            public void abort() {
+                // Only the SDK's own timeouts abort a request, and none is set.
+            }
+        };
+    }
+
+    private HttpExecuteResponse send(HttpExecuteRequest request) throws IOException {
+        Deadline deadline = new Deadline(timeout);
+        var pending =
+                client.sendAsync(
+                        translated(request, deadline), HttpResponse.BodyHandlers.ofPublisher());
+        try {
+            var response = deadline.await(pending);
+            ResponseBody body = new ResponseBody(deadline);
+            response.body().subscribe(body);
+            return HttpExecuteResponse.builder()
+                    .response(
+                            SdkHttpResponse.builder()
+                                    .statusCode(response.statusCode())
+                                    .headers(response.headers().map())
+                                    .build())
+                    .responseBody(AbortableInputStream.create(body, body::close))
+                    .build();
+        } catch (IOException e) {
+            pending.cancel(true);
+            throw e;
+        }
+    }
+
+    private static HttpRequest translated(HttpExecuteRequest request, Deadline deadline) {
+        SdkHttpRequest head = request.httpRequest();
+        HttpRequest.Builder builder = HttpRequest.newBuilder(head.getUri());
+        head.forEachHeader(
+                (name, values) -> {
+                    if (!RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+                        values.forEach(value -> addHeader(builder, name, value));
+                    }
+                });
+        long length = head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
+        HttpRequest.BodyPublisher body =
+                request.contentStreamProvider()
+                        .filter(content -> length > 0)
+                        .map(
+                                content ->
+                                        HttpRequest.BodyPublishers.ofInputStream(
+                                                () -> deadline.counting(content.newStream())))
+                        .map(stream -> HttpRequest.BodyPublishers.fromPublisher(stream, length))
+                        .orElseGet(HttpRequest.BodyPublishers::noBody);
+        return builder.method(head.method().name(), body).build();
+    }
+
+    private static void addHeader(HttpRequest.Builder builder, String name, String value) {
+        try {
+            builder.header(name, value);
+        } catch (IllegalArgumentException e) {
+            // Its message has the value, which may be a secret.
+            throw new SetupException(
+                    "the header "
+                            + name
+                            + " would have a character that HTTP forbids; check the credentials and the region");
+        }
+    }
+
+    @Override
+    public void close() {
+        // Java 17 cannot close its client, whose threads and connections end once it is garbage.
+    }
+}

@@ -1,0 +1,14 @@
+/** Scheduled backups of any group. The exported packages are internal. */
+module io.quorate.backup {
+    requires transitive io.quorate.api;
+    requires io.quorate.runtime;
+    requires com.exceptionfactory.jagged;
+    requires com.exceptionfactory.jagged.framework;
+    requires com.exceptionfactory.jagged.x25519;
+    requires org.slf4j;
+    requires static transitive org.jspecify;
+
+    exports io.quorate.backup.store;
+
+    uses io.quorate.backup.store.ObjectStoreProvider;
+}
