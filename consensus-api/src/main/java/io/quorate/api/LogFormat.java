@@ -2,6 +2,8 @@ package io.quorate.api;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What the repair of a damaged log needs to know about an engine's records.
@@ -19,6 +21,14 @@ public interface LogFormat {
         /** The bytes that replace {@code command}. */
         Bytes of(long position, long epoch, Bytes command);
     }
+
+    /**
+     * The entries that a log holds: its commands, and the engine's own, such as changes of members.
+     *
+     * @param epochs the epoch of each entry, by its position
+     * @param decided the entries up to this position are known to be the decided ones
+     */
+    record Entries(SortedMap<Long, Long> epochs, long decided) {}
 
     /** Returns a copy of {@code record} in which {@code substitution} has replaced each command. */
     Bytes substitute(Bytes record, Substitution substitution);
@@ -42,6 +52,29 @@ public interface LogFormat {
      * @throws IllegalArgumentException if the log begins after the end of the snapshot
      */
     List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot);
+
+    /**
+     * The entries of a log that no later record has replaced. Of those that the snapshot contains,
+     * it has only decided ones.
+     *
+     * <p>A salvage up to a point takes a position without an entry for a gap. This default finds
+     * only the commands after the snapshot, so override it to allow such a salvage.
+     *
+     * @param outlines as for {@link #compact}
+     * @param snapshot the node's own
+     */
+    default Entries entries(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+        SortedMap<Long, Long> epochs = new TreeMap<>();
+        for (Bytes outline : compact(outlines, snapshot)) {
+            substitute(
+                    outline,
+                    (position, epoch, command) -> {
+                        epochs.put(position, epoch);
+                        return command;
+                    });
+        }
+        return new Entries(epochs, snapshot.map(SnapshotInfo::position).orElse(0L));
+    }
 
     /**
      * The initial log records of a node that has only a peer's snapshot, and that must ignore all

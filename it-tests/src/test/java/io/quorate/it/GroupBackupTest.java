@@ -49,6 +49,11 @@ class GroupBackupTest {
             assertThat(cluster("salvage", last, "--data", folders, "--yes").err())
                     .contains("add --group");
             done("salvage", last, "--data", folders, "--group", 8, "--yes");
+            long end = Backups.salvageGroup(directory.resolve("end.backup"), 7, folders);
+            assertThat(
+                            Backups.salvageGroupAt(
+                                    directory.resolve("before.backup"), 7, end - 1, folders))
+                    .isLessThan(end);
             done("restore", last, "--data", folders, "--set-aside");
             done("restore", file, "--data", folders);
             IntStream.of(1, 2, 3).forEach(nodes::start);

@@ -8,6 +8,7 @@ import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSource;
 import io.quorate.runtime.backup.BackupWriter;
+import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
 import io.quorate.runtime.backup.StagedFile;
 import io.quorate.server.config.NodeConfig;
@@ -44,20 +45,24 @@ public final class ServerBackups {
      *
      * @see SalvagedState#of
      */
-    public static Salvage salvage(Path file, List<NodeConfig> configs, Consumer<String> warnings)
+    public static Salvage salvage(
+            Path file, List<NodeConfig> configs, RestorePoint point, Consumer<String> warnings)
             throws IOException {
         try (StagedFile staged = StagedFile.ofCommand(file)) {
             // A temporary directory keeps the data private, since only its owner may read it.
             Path scratch = Files.createTempDirectory(staged.folder(), file.getFileName() + ".part");
             try {
-                SalvagedState state = SalvagedState.of(configs, scratch, warnings);
+                SalvagedState state = SalvagedState.of(configs, point, scratch, warnings);
                 BackupOrigin origin =
                         BackupOrigin.ofServer(configs.get(0).cluster(), state.nodes().get(0));
                 try (BackupSource source =
                         BackupSource.ofFile(
                                 origin, state.engine(), state.position(), state.file())) {
                     return new Salvage(
-                            BackupWriter.save(source, staged), state.applied(), state.nodes());
+                            BackupWriter.save(source, staged),
+                            state.applied(),
+                            state.timeMillis(),
+                            state.nodes());
                 }
             } finally {
                 Folders.remove(scratch);

@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.api.NodeId;
 import io.quorate.cli.backup.ServerBackups;
@@ -8,6 +9,7 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
+import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
 import io.quorate.runtime.restore.DataFolders;
 import io.quorate.server.config.Config;
@@ -28,16 +30,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "salvage",
         description = {
-            "Writes a backup from the files of stopped nodes, after a quorum is lost for good.",
+            "Writes a backup from the files of stopped nodes, after a lost quorum or a mistake.",
             "It holds their newest state, and all later writes in their logs. Copy the folders of"
                     + " all surviving nodes into one server.data_dir to use them together. Their"
                     + " files do not change. Writes may be lost, so this command asks first.",
+            "With --at, it holds an earlier state, if the files still reach back that far."
+                    + " Otherwise the command says which positions and times they cover.",
             "It also turns the folder of a standalone node, or a copy of it, into a backup.",
             "For an application, name the folders of its stopped replicas by --data."
         },
         footer = {
             "  quorate cluster salvage last.backup --config quorate.toml",
             "  quorate cluster salvage last.backup --config quorate.toml --node 1 --yes --json",
+            "  quorate cluster salvage before.backup --config quorate.toml --at 2027-01-31T14:05:09Z",
             "  quorate cluster salvage last.backup --data data-1"
         })
 @Uses({Uses.JSON, "--group"})
@@ -61,6 +66,15 @@ final class ClusterSalvageCommand extends ClusterCommand {
             description = "Only these members (default: all that have files on this machine).")
     private List<String> nodes = new ArrayList<>();
 
+    @Option(
+            names = "--at",
+            paramLabel = "TIME|POSITION",
+            converter = RestorePointConverter.class,
+            description =
+                    "Leaves out the first write after this time or position, and all later ones. A time"
+                            + " without an offset is local (default: the newest state).")
+    private RestorePoint point = RestorePoint.LATEST;
+
     @Mixin private SetOption overrides = new SetOption();
     @Mixin private DataOption data = new DataOption();
     @Mixin private LossConsent consent = new LossConsent();
@@ -81,25 +95,33 @@ final class ClusterSalvageCommand extends ClusterCommand {
     }
 
     private void salvageApplication(DataFolders folders) throws IOException {
-        consent.requireForApplication(
-                "This saves what is left in %s, for a new group.".formatted(folders.survivors()),
-                err());
+        String plan =
+                "This saves what is left in %s, for a new group.".formatted(folders.survivors());
+        if (point.equals(RestorePoint.LATEST)) {
+            consent.requireForApplication(plan, err());
+        } else {
+            consent.requireToGoBack(plan, point, err());
+        }
         print(
-                folders.salvage(file, endpoints().group(), this::warn),
+                folders.salvage(file, endpoints().group(), point, this::warn),
                 "next, for every member: " + restore() + " --data DIR --set-aside");
     }
 
     private void salvageServer(List<NodeConfig> survivors) throws IOException {
         if (survivors.get(0).mode() == DeploymentMode.REPLICATED) {
-            consent.require(
+            String plan =
                     "This saves what is left of cluster %s in %s, for a new cluster."
                             .formatted(
                                     survivors.get(0).cluster(),
-                                    survivors.stream().map(NodeConfig::dataDirectory).toList()),
-                    err());
+                                    survivors.stream().map(NodeConfig::dataDirectory).toList());
+            if (point.equals(RestorePoint.LATEST)) {
+                consent.require(plan, err());
+            } else {
+                consent.requireToGoBack(plan, point, err());
+            }
         }
         print(
-                ServerBackups.salvage(file, survivors, this::warn),
+                ServerBackups.salvage(file, survivors, point, this::warn),
                 "next, with the config of a new cluster: " + restore() + " --config NEW.toml");
     }
 
@@ -112,10 +134,13 @@ final class ClusterSalvageCommand extends ClusterCommand {
     }
 
     private void print(Salvage salvage, String next) {
-        report(
+        Json json =
                 ClusterBackupCommand.json(file, salvage.info())
                         .put("committed", salvage.applied())
-                        .put("nodes", salvage.nodes().stream().map(NodeId::value).toList()),
+                        .put("nodes", salvage.nodes().stream().map(NodeId::value).toList());
+        salvage.reachedMillis().ifPresent(millis -> json.put("reachedMillis", millis));
+        report(
+                json,
                 () -> {
                     out().println(salvage.summary());
                     printHint(next);

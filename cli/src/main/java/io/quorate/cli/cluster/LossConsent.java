@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.cli.command.UsageException;
+import io.quorate.runtime.backup.RestorePoint;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -33,6 +34,19 @@ final class LossConsent {
     /** As {@link #require(String, PrintWriter)}, for an application's group. */
     void requireForApplication(String plan, PrintWriter err) throws IOException {
         require(plan, risks("positions", "their old files"), err);
+    }
+
+    /**
+     * As {@link #require(String, PrintWriter)}, for a state that is older than the files' newest.
+     */
+    void requireToGoBack(String plan, RestorePoint point, PrintWriter err) throws IOException {
+        String risks =
+                """
+            It goes back to %s:
+            - All later writes are left out, so a lock may be granted twice.
+            - Once you restore it, never start the old nodes on their old files again."""
+                        .formatted(point);
+        require(plan, risks, err);
     }
 
     private static String risks(String numbers, String oldStart) {

@@ -10,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,22 @@ public final class PaxosLogFormat implements LogFormat {
                             replay.promised, position, Math.max(position, replay.decided)));
         }
         return records;
+    }
+
+    @Override
+    public Entries entries(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+        long position = snapshot.map(SnapshotInfo::position).orElse(0L);
+        Replay replay = new Replay();
+        outlines.forEach(outline -> Records.read(outline, replay));
+        // Without a checkpoint record since, the snapshot may be a peer's, and the values behind it
+        // need not be the chosen ones.
+        long after = replay.decided < position ? position : replay.trimmed;
+        SortedMap<Long, Long> ballots = new TreeMap<>();
+        outlines.stream()
+                .flatMap(outline -> Records.items(outline).stream())
+                .filter(item -> item.slot() > after)
+                .forEach(item -> ballots.put(item.slot(), item.ballot()));
+        return new Entries(ballots, Math.max(position, replay.decided));
     }
 
     @Override

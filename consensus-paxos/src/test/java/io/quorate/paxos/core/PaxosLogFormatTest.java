@@ -8,6 +8,7 @@ import io.quorate.api.Member;
 import io.quorate.api.SnapshotInfo;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PaxosLogFormatTest {
@@ -41,6 +42,19 @@ class PaxosLogFormatTest {
                                 List.of(Records.promised(5), accepted(2, 5), change),
                                 Optional.of(snapshot)))
                 .containsExactly(first.membership(), grown.membership());
+    }
+
+    @Test
+    void valuesBehindASnapshotCountOnlyIfTheNodeHasDecidedAndKeptThem() {
+        assertThat(slots(accepted(1, 5), accepted(2, 5), Records.checkpoint(5, 0, 1)))
+                .containsExactly(1L, 2L);
+        assertThat(slots(accepted(1, 5), accepted(2, 5), Records.checkpoint(5, 1, 1)))
+                .containsExactly(2L);
+        assertThat(slots(accepted(1, 5), accepted(2, 5))).containsExactly(2L);
+    }
+
+    private Set<Long> slots(Bytes... log) {
+        return format.entries(List.of(log), AT_ONE).epochs().keySet();
     }
 
     private static Bytes accepted(long slot, long ballot) {

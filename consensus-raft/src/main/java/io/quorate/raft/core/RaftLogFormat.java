@@ -6,7 +6,9 @@ import io.quorate.api.Membership;
 import io.quorate.api.SnapshotInfo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,21 @@ public final class RaftLogFormat implements LogFormat {
         return replay.after(
                 snapshot.map(SnapshotInfo::position).orElse(0L),
                 snapshot.map(info -> SnapshotHeader.decode(info.header()).term()).orElse(0L));
+    }
+
+    @Override
+    public Entries entries(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+        Replay replay = new Replay();
+        outlines.forEach(outline -> Records.read(outline, replay));
+        SortedMap<Long, Long> terms = new TreeMap<>();
+        replay.entries.forEach((index, entry) -> terms.put(index, entry.term()));
+        long index = snapshot.map(SnapshotInfo::position).orElse(0L);
+        long term = snapshot.map(info -> SnapshotHeader.decode(info.header()).term()).orElse(0L);
+        // A peer's snapshot supersedes a log that neither contains its last entry nor follows it.
+        if (replay.base < index && !Objects.equals(terms.get(index), term)) {
+            terms.clear();
+        }
+        return new Entries(terms, index);
     }
 
     @Override

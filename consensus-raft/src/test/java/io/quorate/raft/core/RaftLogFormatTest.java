@@ -9,6 +9,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,21 @@ class RaftLogFormatTest {
 
         assertThat(format.memberships(List.of(VOTE, entry(2, 1), change), snapshot(1, 1)))
                 .containsExactly(new Membership(0, Member.voters("a:1")), grown.membership());
+    }
+
+    @Test
+    void entriesBehindASnapshotCountOnlyIfTheyLeadToIt() {
+        List<Bytes> log = List.of(entry(1, 1), entry(2, 1), entry(3, 1), VOTE, entry(2, 3));
+
+        assertThat(format.entries(log, snapshot(2, 3)).epochs()).isEqualTo(Map.of(1L, 1L, 2L, 3L));
+        assertThat(format.entries(log, snapshot(2, 4)).epochs()).isEmpty();
+        assertThat(format.entries(log, snapshot(5, 3)).epochs()).isEmpty();
+        assertThat(
+                        format.entries(
+                                        List.of(Records.beginning(2, 1), entry(3, 1)),
+                                        snapshot(2, 1))
+                                .epochs())
+                .containsOnlyKeys(3L);
     }
 
     private static Bytes entry(long index, long term) {

@@ -2,14 +2,17 @@ package io.quorate.runtime.backup;
 
 import io.quorate.api.NodeId;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * A backup that was written from the files of stopped nodes.
  *
  * @param applied the position up to which its commands are known to be decided
+ * @param reachedMillis the time of its last command that has one
  * @param nodes the nodes whose files were read
  */
-public record Salvage(BackupInfo info, long applied, List<NodeId> nodes) {
+public record Salvage(
+        BackupInfo info, long applied, OptionalLong reachedMillis, List<NodeId> nodes) {
 
     public Salvage {
         nodes = List.copyOf(nodes);
@@ -18,7 +21,11 @@ public record Salvage(BackupInfo info, long applied, List<NodeId> nodes) {
     /** What was saved, as a sentence for the operator. */
     public String summary() {
         String from = nodes.size() == 1 ? "node " + nodes.get(0) : "nodes " + nodes;
-        return "saved cluster %s as of position %s from %s; positions up to %s are known to be committed"
-                .formatted(info.cluster(), info.position(), from, applied);
+        return "saved cluster %s as of %s from %s; positions up to %s are known to be committed"
+                .formatted(
+                        info.cluster(),
+                        new StateUpTo.Moment(info.position(), reachedMillis),
+                        from,
+                        applied);
     }
 }

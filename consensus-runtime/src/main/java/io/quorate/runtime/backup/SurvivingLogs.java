@@ -5,14 +5,12 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.Survivors;
-import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -109,29 +107,6 @@ public final class SurvivingLogs implements AutoCloseable {
     /** Whether the node has a log, which {@code survivors} does not use. */
     public boolean isLeftOut(NodeId node, Survivors survivors) {
         return logs.containsKey(node) && !survivors.nodes().contains(node);
-    }
-
-    /**
-     * Gives a state all that the survivors have beyond it.
-     *
-     * @return the position up to which the commands are known to be decided
-     * @throws IllegalStateException if the state is still empty then
-     */
-    public long advance(Survivors survivors, StateMachine state) throws IOException {
-        survivors.restoreNewestSnapshot(state);
-        long applied = state.lastApplied();
-        survivors
-                .replay(state)
-                .ifPresent(
-                        position ->
-                                warnings.accept(
-                                        "the write at position "
-                                                + position
-                                                + " is damaged; it and all later ones are left out"));
-        if (state.lastApplied() == 0) {
-            throw new IllegalStateException("no node on this machine has any data left");
-        }
-        return applied;
     }
 
     @Override

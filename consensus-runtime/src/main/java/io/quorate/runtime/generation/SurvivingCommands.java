@@ -9,7 +9,6 @@ import io.quorate.api.RecordSummary;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotInfo;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -25,10 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commands of one generation in the logs of stopped nodes, decided or not. For each position it
- * keeps the command of the highest epoch, as a new leader would. Commands stay on disk until they
- * are read.
+ * keeps the entry that a new leader would choose. Commands stay on disk until they are read.
  */
-final class SurvivingCommands {
+final class SurvivingCommands implements AutoCloseable {
 
     private static final int BATCH_DECISIONS_MAX = 1_024;
     private static final long BATCH_BYTES_MAX = 4 << 20;
@@ -37,16 +36,26 @@ final class SurvivingCommands {
 
     private record Location(ReplicaLog log, long lsn) {}
 
-    /** The commands of one log, and its last entry of any kind. */
-    private record Contents(List<Key> commands, Key last) {}
+    /**
+     * What one log holds.
+     *
+     * @param epochs of all its entries, by position
+     * @param decided up to which its entries are known to be the decided ones
+     * @param last its last entry of any kind, or else that of its snapshot
+     */
+    private record Contents(SortedMap<Long, Long> epochs, long decided, Key last) {}
 
     private static final Comparator<Key> BY_RECENCY =
             Comparator.comparingLong(Key::epoch).thenComparingLong(Key::position);
 
     private final LogFormat format;
     private final Function<Bytes, RecordSummary> summaries;
+    private final List<ReplicaLog> open = new ArrayList<>();
     private final List<Contents> logs = new ArrayList<>();
+
+    /** The entry of each position. It is a command if it has {@link #copies}. */
     private final TreeMap<Long, Key> chosen = new TreeMap<>();
+
     private final Map<Key, List<Location>> copies = new HashMap<>();
 
     /** The commands of the record that was read last; the next position is often in it too. */
@@ -58,10 +67,12 @@ final class SurvivingCommands {
     }
 
     /**
-     * Adds the commands of a log, except those that later records or the snapshot have superseded.
-     * The log must stay open.
+     * Adds the entries of a log, and takes over closing it.
+     *
+     * @param applied the position up to which its node is known to have applied them
      */
-    void add(ReplicaLog log, Optional<SnapshotInfo> snapshot) {
+    void add(ReplicaLog log, Optional<SnapshotInfo> snapshot, long applied) {
+        open.add(log);
         List<Bytes> outlines = new ArrayList<>();
         Map<Key, Long> lsns = new HashMap<>();
         log.replay(
@@ -71,46 +82,117 @@ final class SurvivingCommands {
                     // keeps the whole record in memory.
                     outlines.add(Bytes.wrap(format.outline(record).toByteArray()));
                 });
-        List<Key> commands = new ArrayList<>();
+        lsns.forEach(
+                (key, lsn) ->
+                        copies.computeIfAbsent(key, unused -> new ArrayList<>())
+                                .add(new Location(log, lsn)));
+        LogFormat.Entries entries = format.entries(outlines, snapshot);
+        logs.add(
+                new Contents(
+                        entries.epochs(),
+                        Math.max(applied, entries.decided()),
+                        lastOf(format.compact(outlines, snapshot))));
+    }
+
+    private Key lastOf(List<Bytes> outlines) {
         Key last = new Key(0, 0);
-        for (Bytes outline : format.compact(outlines, snapshot)) {
+        for (Bytes outline : outlines) {
             RecordSummary summary = summaries.apply(outline);
-            last =
-                    summary.lastPosition() > 0
-                            ? new Key(summary.lastPosition(), summary.epoch())
-                            : last;
-            commands.addAll(commandsIn(outline).keySet());
+            if (summary.lastPosition() > 0) {
+                last = new Key(summary.lastPosition(), summary.epoch());
+            }
         }
-        for (Key key : commands) {
-            copies.computeIfAbsent(key, unused -> new ArrayList<>())
-                    .add(new Location(log, Objects.requireNonNull(lsns.get(key))));
-            chosen.merge(key.position(), key, BinaryOperator.maxBy(BY_RECENCY));
-        }
-        logs.add(new Contents(commands, last));
+        return last;
     }
 
     /**
-     * Keeps only the commands of the most up-to-date log. In an engine that decides in order, that
-     * log has every decided command of the others.
+     * Chooses for an engine that decides out of order: the highest epoch wins.
+     *
+     * @param decided the group is known to have decided up to here, perhaps without these logs. So
+     *     such a position stays empty unless one of them is known to have its decided entry
      */
-    void keepNewestLog() {
-        chosen.clear();
-        Collections.max(logs, Comparator.comparing(Contents::last, BY_RECENCY))
-                .commands()
-                .forEach(key -> chosen.put(key.position(), key));
+    void chooseByEpoch(long decided) {
+        for (Contents log : logs) {
+            log.epochs()
+                    .forEach(
+                            (position, epoch) -> {
+                                if (position > decided || position <= log.decided()) {
+                                    chosen.merge(
+                                            position,
+                                            new Key(position, epoch),
+                                            BinaryOperator.maxBy(BY_RECENCY));
+                                }
+                            });
+        }
     }
 
     /**
-     * Passes the commands after a position to {@code batches}, in order. Stops before the first
-     * command that is damaged in all logs.
+     * Chooses for an engine that decides in order. The most up-to-date log has every decided entry
+     * of the others, except the early ones that it has dropped. Those come from a log that is known
+     * to have decided them, or that agrees on a later entry.
+     *
+     * @param decided see {@link #chooseByEpoch}
+     */
+    void chooseByRecency(long decided) {
+        logs.sort(Comparator.comparing(Contents::last, BY_RECENCY).reversed());
+        Key newest = logs.get(0).last();
+        for (Contents log : logs) {
+            boolean isUpToDate = log.last().equals(newest) && log.last().position() >= decided;
+            long upTo =
+                    isUpToDate ? log.last().position() : Math.max(log.decided(), lastAgreed(log));
+            log.epochs()
+                    .headMap(upTo + 1)
+                    .forEach(
+                            (position, epoch) ->
+                                    chosen.putIfAbsent(position, new Key(position, epoch)));
+        }
+    }
+
+    private long lastAgreed(Contents log) {
+        return log.epochs().entrySet().stream()
+                .filter(
+                        entry ->
+                                new Key(entry.getKey(), entry.getValue())
+                                        .equals(chosen.get(entry.getKey())))
+                .mapToLong(Map.Entry::getKey)
+                .max()
+                .orElse(0);
+    }
+
+    /** The position before the first one after {@code position} that has no entry. */
+    long endOfRunAfter(long position) {
+        long end = position;
+        while (chosen.containsKey(end + 1)) {
+            end++;
+        }
+        return end;
+    }
+
+    /**
+     * The position after which the logs have each entry up to {@code position}, or a batch of them.
+     */
+    long startOfBatchUpTo(long position) {
+        long start = position;
+        while (chosen.containsKey(start) && position - start < BATCH_DECISIONS_MAX) {
+            start--;
+        }
+        return start;
+    }
+
+    /**
+     * Passes the commands after one position and up to another to {@code batches}, in order. Stops
+     * before the first command that is damaged in all logs.
      *
      * @return the position of that damaged command; empty if there is none
      */
-    OptionalLong forEachBatchAfter(long position, Consumer<List<Decision>> batches) {
+    OptionalLong forEachBatch(long after, long upTo, Consumer<List<Decision>> batches) {
         List<Decision> batch = new ArrayList<>();
         long bytes = 0;
         OptionalLong damaged = OptionalLong.empty();
-        for (Key key : chosen.tailMap(position, false).values()) {
+        for (Key key : chosen.subMap(after, false, upTo, true).values()) {
+            if (!copies.containsKey(key)) {
+                continue;
+            }
             Bytes command = read(key);
             if (command == null) {
                 damaged = OptionalLong.of(key.position());
@@ -128,6 +210,12 @@ final class SurvivingCommands {
             batches.accept(batch);
         }
         return damaged;
+    }
+
+    /** Closes the logs. */
+    @Override
+    public void close() {
+        open.forEach(ReplicaLog::close);
     }
 
     private @Nullable Bytes read(Key key) {

@@ -2,11 +2,11 @@ package io.quorate.runtime.generation;
 
 import io.quorate.api.Capability;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.Decision;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.LogFormat;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
@@ -15,23 +15,21 @@ import io.quorate.runtime.generation.GenerationMachine.Closing;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.Incarnations;
 import io.quorate.runtime.storage.DamagedStorageView;
-import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The storages of stopped nodes of a group that has lost its quorum. Together they yield the newest
- * state that is left: their newest snapshot, and all later commands in their logs. That state may
- * contain commands that were never decided, so only a new group may continue from it.
+ * The storages of a group's stopped nodes. Together they yield a state: one of their snapshots, and
+ * later commands in their logs. That state may contain commands that were never decided, so only a
+ * new group may continue from it.
  */
 public final class Survivors {
 
@@ -152,30 +150,31 @@ public final class Survivors {
         return Optional.ofNullable(generations.lastEntry()).map(last -> last.getValue().engine());
     }
 
-    /**
-     * Restores the newest snapshot, if it is ahead of the state.
-     *
-     * @param state empty, or the state of one of the nodes
-     */
-    public void restoreNewestSnapshot(StateMachine state) throws IOException {
-        record Found(Generation generation, SnapshotStore store, SnapshotInfo snapshot) {}
-        List<Found> found = new ArrayList<>();
+    /** The snapshots that are not known to be damaged. */
+    public List<SurvivingState> snapshots() {
+        List<SurvivingState> found = new ArrayList<>();
         for (Generation generation : generations.descendingMap().values()) {
-            for (StoredGroup stored : storagesOf(generation)) {
+            for (StoredGroup stored : storagesOf(generation).values()) {
                 GenerationStorage stores = new GenerationStorage(stored.storage(), group);
                 SnapshotStore store = stores.snapshots(generation);
                 stores.snapshotOf(generation)
-                        .filter(info -> info.position() > state.lastApplied() && !store.isDamaged())
-                        .ifPresent(info -> found.add(new Found(generation, store, info)));
+                        .filter(info -> !store.isDamaged())
+                        .ifPresent(info -> found.add(stateOf(generation, store, info)));
             }
         }
-        if (!found.isEmpty()) {
-            Found newest =
-                    Collections.max(found, Comparator.comparing(each -> each.snapshot.position()));
-            try (InputStream in = newest.store.open(newest.snapshot)) {
-                GenerationMachine.restore(state, newest.generation, newest.snapshot.position(), in);
-            }
-        }
+        return found;
+    }
+
+    private static SurvivingState stateOf(
+            Generation generation, SnapshotStore store, SnapshotInfo snapshot) {
+        return new SurvivingState(
+                snapshot.position(),
+                state -> {
+                    try (InputStream in = store.open(snapshot)) {
+                        GenerationMachine.restore(state, generation, snapshot.position(), in);
+                    }
+                    return true;
+                });
     }
 
     /**
@@ -187,9 +186,7 @@ public final class Survivors {
      */
     public OptionalLong replay(StateMachine state) {
         for (Generation generation : generations.values()) {
-            Map.Entry<Integer, Generation> next = generations.higherEntry(generation.number());
-            if (next == null
-                    || !GenerationMachine.containsHistory(state.lastApplied(), next.getValue())) {
+            if (!isContained(generation, state)) {
                 OptionalLong damaged = replay(generation, state);
                 if (damaged.isPresent()) {
                     return damaged;
@@ -200,39 +197,137 @@ public final class Survivors {
     }
 
     private OptionalLong replay(Generation generation, StateMachine state) {
-        EngineProvider engine = engines.needed(generation.engine());
         GenerationMachine machine =
                 new GenerationMachine(state, generation, IGNORED, state.lastApplied());
         long applied = machine.lastApplied();
-        SurvivingCommands commands = new SurvivingCommands(format(engine), engine::describe);
-        List<ReplicaLog> logs = new ArrayList<>();
-        try {
-            for (StoredGroup stored : storagesOf(generation)) {
-                int number = GenerationStorage.of(generation.number(), group);
-                Optional<SnapshotInfo> snapshot = stored.storage().snapshots(number).current();
-                if (snapshot.map(SnapshotInfo::position).orElse(0L) <= applied) {
-                    ReplicaLog log = stored.storage().openLog(number, GenerationStorage.IGNORED);
-                    logs.add(log);
-                    commands.add(log, snapshot);
-                }
-            }
-            if (logs.isEmpty()) {
-                throw gapAfter(applied, generation);
-            }
-            if (!engine.capabilities().contains(Capability.OUT_OF_ORDER_DECISION)) {
-                commands.keepNewestLog();
-            }
-            return commands.forEachBatchAfter(applied, machine::apply);
-        } finally {
-            logs.forEach(ReplicaLog::close);
+        Map<NodeId, StoredGroup> continuing = storagesOf(generation);
+        continuing.values().removeIf(stored -> snapshotPosition(stored, generation) > applied);
+        if (continuing.isEmpty()) {
+            throw gapAfter(applied, generation);
+        }
+        try (SurvivingCommands commands = read(generation, continuing, Map.of(), 0)) {
+            return commands.forEachBatch(applied, Long.MAX_VALUE, machine::apply);
         }
     }
 
-    private List<StoredGroup> storagesOf(Generation generation) {
-        int log = GenerationStorage.of(generation.number(), group);
-        return storages.values().stream()
-                .filter(stored -> stored.enginesByLog().containsKey(log))
-                .toList();
+    /**
+     * As {@link #replay}, but stops before the first position that no log has, or at which the
+     * group may have decided something else than the logs have.
+     *
+     * @param applied the positions of the nodes' own states, as far as they are known
+     * @param contained first gets the last commands that the state contains, if the logs have them
+     * @return the position that the state has reached
+     */
+    public long replayWithoutGaps(
+            StateMachine state, Map<NodeId, Long> applied, Consumer<Decision> contained) {
+        long reached = state.lastApplied();
+        for (Generation generation : generations.values()) {
+            if (!GenerationMachine.containsHistory(state.lastApplied(), generation)) {
+                break;
+            }
+            if (!isContained(generation, state)) {
+                GenerationMachine machine =
+                        new GenerationMachine(state, generation, IGNORED, state.lastApplied());
+                try (SurvivingCommands commands =
+                        read(
+                                generation,
+                                storagesOf(generation),
+                                applied,
+                                decidedIn(generation, applied))) {
+                    reached = replayRun(commands, machine, contained);
+                }
+                reached = machine.isOpen() ? reached : state.lastApplied();
+            }
+        }
+        return reached;
+    }
+
+    private static long replayRun(
+            SurvivingCommands commands, GenerationMachine machine, Consumer<Decision> contained) {
+        long from = machine.lastApplied();
+        commands.forEachBatch(
+                commands.startOfBatchUpTo(from),
+                from,
+                batch ->
+                        batch.stream()
+                                .filter(each -> !Seal.isSeal(each.command()))
+                                .forEach(contained));
+        long end = commands.endOfRunAfter(from);
+        return commands.forEachBatch(from, end, machine::apply).orElse(end + 1) - 1;
+    }
+
+    /** Whether a state has all commands of a generation that has ended. */
+    private boolean isContained(Generation generation, StateMachine state) {
+        Map.Entry<Integer, Generation> next = generations.higherEntry(generation.number());
+        return next != null
+                && GenerationMachine.containsHistory(state.lastApplied(), next.getValue());
+    }
+
+    /** The position up to which any node knows a generation's entries to be decided. */
+    private long decidedIn(Generation generation, Map<NodeId, Long> applied) {
+        if (generations.higherKey(generation.number()) != null) {
+            return Long.MAX_VALUE;
+        }
+        long decided = 0;
+        for (Map.Entry<NodeId, StoredGroup> each : storagesOf(generation).entrySet()) {
+            long position = applied.getOrDefault(each.getKey(), 0L);
+            decided =
+                    Math.max(
+                            decided,
+                            Math.max(position, snapshotPosition(each.getValue(), generation)));
+        }
+        return decided;
+    }
+
+    private SurvivingCommands read(
+            Generation generation,
+            Map<NodeId, StoredGroup> nodes,
+            Map<NodeId, Long> applied,
+            long decided) {
+        EngineProvider engine = engines.needed(generation.engine());
+        int number = GenerationStorage.of(generation.number(), group);
+        SurvivingCommands commands = new SurvivingCommands(format(engine), engine::describe);
+        try {
+            nodes.forEach(
+                    (node, stored) ->
+                            commands.add(
+                                    stored.storage().openLog(number, GenerationStorage.IGNORED),
+                                    stored.storage().snapshots(number).current(),
+                                    endOf(generation, stored)
+                                            .orElse(applied.getOrDefault(node, 0L))));
+        } catch (RuntimeException e) {
+            commands.close();
+            throw e;
+        }
+        if (engine.capabilities().contains(Capability.OUT_OF_ORDER_DECISION)) {
+            commands.chooseByEpoch(decided);
+        } else {
+            commands.chooseByRecency(decided);
+        }
+        return commands;
+    }
+
+    /** The last position of a generation, if the node has applied its log up to there. */
+    private OptionalLong endOf(Generation generation, StoredGroup stored) {
+        Generation next = generations.get(generation.number() + 1);
+        return next != null && has(stored, next)
+                ? OptionalLong.of(next.start())
+                : OptionalLong.empty();
+    }
+
+    private long snapshotPosition(StoredGroup stored, Generation generation) {
+        int number = GenerationStorage.of(generation.number(), group);
+        return stored.storage().snapshots(number).current().map(SnapshotInfo::position).orElse(0L);
+    }
+
+    private Map<NodeId, StoredGroup> storagesOf(Generation generation) {
+        Map<NodeId, StoredGroup> found = new TreeMap<>(storages);
+        found.values().removeIf(stored -> !has(stored, generation));
+        return found;
+    }
+
+    private boolean has(StoredGroup stored, Generation generation) {
+        return stored.enginesByLog().containsKey(GenerationStorage.of(generation.number(), group));
     }
 
     private static LogFormat format(EngineProvider engine) {

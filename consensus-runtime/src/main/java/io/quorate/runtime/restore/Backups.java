@@ -2,8 +2,10 @@ package io.quorate.runtime.restore;
 
 import io.quorate.api.GroupAdmin;
 import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
@@ -55,18 +57,49 @@ public final class Backups {
      * @return the backup's position
      */
     public static long salvage(Path backup, Path... folders) throws IOException {
-        return salvage(backup, OptionalInt.empty(), folders);
+        return salvage(backup, OptionalInt.empty(), RestorePoint.LATEST, folders);
     }
 
     /** As {@link #salvage}, for one group of stopped {@link io.quorate.api.ReplicaNode}s. */
     public static long salvageGroup(Path backup, int group, Path... folders) throws IOException {
-        return salvage(backup, OptionalInt.of(group), folders);
+        return salvage(backup, OptionalInt.of(group), RestorePoint.LATEST, folders);
     }
 
-    private static long salvage(Path backup, OptionalInt group, Path... folders)
+    /**
+     * As {@link #salvage}, with the state after the command at a position.
+     *
+     * @return the position of the backup's last command
+     * @throws IllegalStateException if the folders do not have that state; it says which they have
+     */
+    public static long salvageAt(Path backup, long position, Path... folders) throws IOException {
+        return salvage(backup, OptionalInt.empty(), new RestorePoint.Position(position), folders);
+    }
+
+    /**
+     * As {@link #salvageAt(Path, long, Path...)}, with the commands before the first one that was
+     * submitted after a time. A plain proposal has no time, unless the state machine declares a
+     * version; if the state depends on the time of one, this throws.
+     */
+    public static long salvageAt(Path backup, Instant time, Path... folders) throws IOException {
+        return salvage(backup, OptionalInt.empty(), new RestorePoint.Time(time), folders);
+    }
+
+    /** As {@link #salvageAt(Path, long, Path...)}, for one group of stopped nodes. */
+    public static long salvageGroupAt(Path backup, int group, long position, Path... folders)
+            throws IOException {
+        return salvage(backup, OptionalInt.of(group), new RestorePoint.Position(position), folders);
+    }
+
+    /** As {@link #salvageAt(Path, Instant, Path...)}, for one group of stopped nodes. */
+    public static long salvageGroupAt(Path backup, int group, Instant time, Path... folders)
+            throws IOException {
+        return salvage(backup, OptionalInt.of(group), new RestorePoint.Time(time), folders);
+    }
+
+    private static long salvage(Path backup, OptionalInt group, RestorePoint point, Path... folders)
             throws IOException {
         return new DataFolders(List.of(folders))
-                .salvage(backup, group, LOG::warn)
+                .salvage(backup, group, point, LOG::warn)
                 .info()
                 .position();
     }

@@ -5,6 +5,7 @@ import io.quorate.api.support.DurableFiles;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
 import io.quorate.runtime.storage.WalFolder;
 import java.io.IOException;
@@ -83,9 +84,10 @@ public final class DataFolders {
      * @param group empty for the folders of replicas
      * @param warnings receives the reason for all that is left out
      */
-    public Salvage salvage(Path file, OptionalInt group, Consumer<String> warnings)
+    public Salvage salvage(
+            Path file, OptionalInt group, RestorePoint point, Consumer<String> warnings)
             throws IOException {
-        return FolderSalvage.into(file, survivors(), group, warnings);
+        return FolderSalvage.into(file, survivors(), group, point, warnings);
     }
 
     /** The folders that have a log. */
@@ -144,7 +146,7 @@ public final class DataFolders {
         Path salvaged = survivors.get(0).resolve(SALVAGED);
         Path next = salvaged.resolveSibling(SALVAGED + ".part");
         Files.deleteIfExists(next);
-        Salvage salvage = salvage(next, OptionalInt.empty(), notices);
+        Salvage salvage = salvage(next, OptionalInt.empty(), RestorePoint.LATEST, notices);
         whileLocked(
                 folders(0),
                 () -> {

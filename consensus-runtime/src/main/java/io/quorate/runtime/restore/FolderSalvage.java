@@ -5,8 +5,11 @@ import io.quorate.api.NodeId;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.BackupSource;
 import io.quorate.runtime.backup.BackupWriter;
+import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
+import io.quorate.runtime.backup.SalvageReplay;
 import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.backup.SurvivingLogs;
 import io.quorate.runtime.generation.Engines;
@@ -15,9 +18,7 @@ import io.quorate.runtime.node.StoppedReplica;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalFolder;
 import io.quorate.runtime.storage.WalStorageProvider;
-import io.quorate.runtime.support.StateWithCommands;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,26 +27,21 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * Writes the backup of an application from the folders of stopped replicas: their newest snapshot,
- * and the commands after it. The restored replicas apply those.
- */
+/** Writes the backup of an application from the folders of stopped replicas. */
 final class FolderSalvage {
 
-    private final SurvivingLogs logs;
-    private final Survivors survivors;
-    private long applied;
-
-    private FolderSalvage(SurvivingLogs logs) {
-        this.logs = logs;
-        this.survivors = logs.survivors();
-    }
+    private FolderSalvage() {}
 
     /**
      * @param folders at least one; each has a storage
      * @param group empty for the folders of replicas
      */
-    static Salvage into(Path file, List<Path> folders, OptionalInt group, Consumer<String> warnings)
+    static Salvage into(
+            Path file,
+            List<Path> folders,
+            OptionalInt group,
+            RestorePoint point,
+            Consumer<String> warnings)
             throws IOException {
         List<StorageContext> nodes = nodesOf(folders, group.isPresent());
         Engines engines = Engines.onClassPath(name -> Map.of());
@@ -57,7 +53,14 @@ final class FolderSalvage {
                 nodes.forEach(node -> logs.open(new WalStorageProvider(), node));
             }
             logs.requireNoDivergence();
-            return new FolderSalvage(logs).save(nodes.get(0).cluster(), group.orElse(0), staged);
+            Survivors survivors = logs.survivors();
+            BackupOrigin origin =
+                    new BackupOrigin(
+                            nodes.get(0).cluster(),
+                            survivors.nodes().get(0),
+                            true,
+                            group.orElse(0));
+            return save(survivors, origin, point, staged, warnings);
         }
     }
 
@@ -108,20 +111,24 @@ final class FolderSalvage {
         }
     }
 
-    private Salvage save(ClusterId cluster, int group, StagedFile file) throws IOException {
-        BackupOrigin origin = new BackupOrigin(cluster, survivors.nodes().get(0), true, group);
-        BackupInfo info =
-                BackupWriter.save(origin, survivors.engine().orElseThrow(), this::writeState, file);
-        return new Salvage(info, applied, survivors.nodes());
-    }
-
-    private long writeState(OutputStream out) throws IOException {
-        StateWithCommands.Writer writer = new StateWithCommands.Writer(out);
-        applied = logs.advance(survivors, writer);
-        long position = writer.finish();
-        if (position == 0) {
-            throw new IllegalStateException("no replica has a command or a snapshot left");
+    private static Salvage save(
+            Survivors survivors,
+            BackupOrigin origin,
+            RestorePoint point,
+            StagedFile file,
+            Consumer<String> warnings)
+            throws IOException {
+        try (RecordedState state = new RecordedState(file.folder())) {
+            SalvageReplay.Reached reached =
+                    new SalvageReplay(survivors, state, List.of(), Map.of(), warnings).upTo(point);
+            try (BackupSource source = state.finish(origin, survivors.engine().orElseThrow())) {
+                BackupInfo info = BackupWriter.save(source, file);
+                return new Salvage(
+                        info,
+                        Math.min(info.position(), reached.decided()),
+                        reached.timeMillis(),
+                        survivors.nodes());
+            }
         }
-        return position;
     }
 }

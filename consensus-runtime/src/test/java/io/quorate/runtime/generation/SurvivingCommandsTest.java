@@ -17,24 +17,40 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SurvivingCommandsTest {
 
-    /** A record is the text {@code position:epoch:command}. */
+    /** A record is the text {@code position:epoch:command}, with a dash for a no-op. */
     private static final class TextFormat implements LogFormat {
         @Override
         public Bytes substitute(Bytes record, Substitution substitution) {
             String[] parts = record.toUtf8().split(":", -1);
+            if (parts[2].equals("-")) {
+                return record;
+            }
             return Bytes.utf8(parts[0] + ":" + parts[1] + ":")
                     .concat(
                             substitution.of(
                                     Long.parseLong(parts[0]),
                                     Long.parseLong(parts[1]),
                                     Bytes.utf8(parts[2])));
+        }
+
+        @Override
+        public Entries entries(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+            SortedMap<Long, Long> epochs = new TreeMap<>();
+            outlines.stream()
+                    .map(SurvivingCommandsTest::summary)
+                    .forEach(each -> epochs.put(each.lastPosition(), each.epoch()));
+            return new Entries(epochs, 0);
         }
 
         @Override
@@ -61,6 +77,10 @@ class SurvivingCommandsTest {
     }
 
     private void survivor(String... records) {
+        survivor(0, records);
+    }
+
+    private void survivor(long applied, String... records) {
         WalStorageProvider provider = new WalStorageProvider();
         NodeId node = NodeId.of(storages.size() + 1);
         StorageContext context =
@@ -77,13 +97,15 @@ class SurvivingCommandsTest {
         }
         Storage storage = provider.openForTrial(context);
         storages.add(storage);
-        commands.add(storage.openLog(0, GenerationStorage.IGNORED), Optional.empty());
+        commands.add(storage.openLog(0, GenerationStorage.IGNORED), Optional.empty(), applied);
     }
 
     private List<String> after(long position) {
         List<String> found = new ArrayList<>();
-        commands.forEachBatchAfter(
-                position, batch -> batch.forEach(each -> found.add(each.command().toUtf8())));
+        commands.forEachBatch(
+                position,
+                Long.MAX_VALUE,
+                batch -> batch.forEach(each -> found.add(each.command().toUtf8())));
         return found;
     }
 
@@ -92,6 +114,7 @@ class SurvivingCommandsTest {
         survivor("1:1:a", "2:1:stale", "4:1:d");
         survivor("1:1:a", "2:2:b", "3:2:c");
         survivor("2:1:stale");
+        commands.chooseByEpoch(0);
         assertThat(after(1)).containsExactly("b", "c", "d");
     }
 
@@ -99,7 +122,7 @@ class SurvivingCommandsTest {
     void anEngineThatDecidesInOrderHasOverwrittenTheTailOfAnEarlierLeader() {
         survivor("1:1:a", "2:1:stale", "3:1:stale");
         survivor("1:1:a", "2:2:b");
-        commands.keepNewestLog();
+        commands.chooseByRecency(0);
         assertThat(after(0)).containsExactly("a", "b");
     }
 
@@ -107,8 +130,46 @@ class SurvivingCommandsTest {
     void commandsOfAnOldEpochCountIfALaterLeaderHasBuiltOnThem() {
         survivor("1:2:a", "2:2:b", "3:4:c");
         survivor("1:3:stale");
-        commands.keepNewestLog();
+        commands.chooseByRecency(0);
 
         assertThat(after(0)).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aNoOpOfAHigherEpochDisplacesACommand() {
+        survivor("1:1:a", "2:1:stale");
+        survivor("1:1:a", "2:2:-", "3:2:c");
+        commands.chooseByEpoch(0);
+        assertThat(after(0)).containsExactly("a", "c");
+        assertThat(commands.endOfRunAfter(0)).isEqualTo(3);
+    }
+
+    @Test
+    void aLogThatAgreesWithTheNewestOneSuppliesWhatThatHasDropped() {
+        survivor("1:1:a", "2:1:b", "3:1:c", "4:1:stale");
+        survivor("3:1:c", "4:2:d");
+        commands.chooseByRecency(4);
+        assertThat(after(0)).containsExactly("a", "b", "c", "d");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whatAStaleNodeHasNotAppliedIsAGapOnceTheGroupHasDecidedIt(boolean isInOrder) {
+        survivor(1, "1:1:a", "2:1:stale", "3:1:stale");
+        survivor(5, "4:2:d", "5:2:e");
+        if (isInOrder) {
+            commands.chooseByRecency(5);
+        } else {
+            commands.chooseByEpoch(5);
+        }
+        assertThat(commands.endOfRunAfter(0)).isEqualTo(1);
+        assertThat(commands.endOfRunAfter(3)).isEqualTo(5);
+    }
+
+    @Test
+    void theOnlyLogOfAnEndedGenerationCountsAsFarAsItIsApplied() {
+        survivor(1, "1:1:a", "2:1:stale");
+        commands.chooseByRecency(Long.MAX_VALUE);
+        assertThat(after(0)).containsExactly("a");
     }
 }

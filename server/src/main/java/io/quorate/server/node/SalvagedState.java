@@ -9,11 +9,13 @@ import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
-import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.runtime.backup.SalvageReplay;
 import io.quorate.runtime.backup.SurvivingLogs;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.SurvivingState;
 import io.quorate.runtime.generation.Survivors;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
@@ -28,36 +30,55 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest state in the files of stopped nodes, for a cluster that has lost its quorum: the
- * newest of their stores and snapshots, and all later commands in their logs.
+ * A state from the files of stopped nodes: one of their stores and snapshots, and later commands in
+ * their logs.
  *
  * @param file the state, in the format of snapshots
  * @param applied the position up to which a node had applied the commands, so that they are known
  *     to be decided
  * @param position the position of the state
+ * @param timeMillis the Unix time of its last command
  * @param engine the engine that served the cluster last
  * @param nodes the nodes whose files were read
  */
 public record SalvagedState(
-        Path file, long applied, long position, String engine, List<NodeId> nodes) {
+        Path file,
+        long applied,
+        long position,
+        OptionalLong timeMillis,
+        String engine,
+        List<NodeId> nodes) {
 
     /**
      * Builds the state without changing the files of any node.
      *
      * @param configs at least one; nodes without files are skipped
+     * @param point in a restored cluster, its position may also be a version, as in the audit log
      * @param scratch an empty folder, which gets the state's file and a temporary store
      * @param warnings receives the reason for each log or store that is left out
-     * @throws IllegalStateException if the files hold no state
+     * @throws IllegalStateException if the files do not hold that state
      * @throws ConsensusException if a node runs, or its files belong to another cluster or node
      */
     public static SalvagedState of(
-            List<NodeConfig> configs, Path scratch, Consumer<String> warnings) throws IOException {
+            List<NodeConfig> configs, RestorePoint point, Path scratch, Consumer<String> warnings)
+            throws IOException {
         if (configs.get(0).mode() == DeploymentMode.STANDALONE) {
+            if (!point.equals(RestorePoint.LATEST)) {
+                throw new IllegalStateException(
+                        "a standalone node has no log, so its files hold only its newest state");
+            }
             return ofStandalone(configs.get(0), scratch.resolve("state"));
         }
         Engines engines = Engines.onClassPath(configs.get(0)::engineSettings);
@@ -67,7 +88,7 @@ public record SalvagedState(
                     openLog(logs, config, configs.size() == 1, warnings);
                 }
             }
-            return build(configs, logs, scratch, warnings);
+            return build(configs, logs, point, scratch, warnings);
         }
     }
 
@@ -79,7 +100,12 @@ public record SalvagedState(
             }
             long position = write(store.view(), file);
             return new SalvagedState(
-                    file, position, position, config.engine(), List.of(config.self()));
+                    file,
+                    position,
+                    position,
+                    OptionalLong.empty(),
+                    config.engine(),
+                    List.of(config.self()));
         }
     }
 
@@ -112,62 +138,111 @@ public record SalvagedState(
     }
 
     private static SalvagedState build(
-            List<NodeConfig> configs, SurvivingLogs logs, Path scratch, Consumer<String> warnings)
+            List<NodeConfig> configs,
+            SurvivingLogs logs,
+            RestorePoint typed,
+            Path scratch,
+            Consumer<String> warnings)
             throws IOException {
         NodeConfig first = configs.get(0);
         Survivors survivors = logs.survivors();
+        List<Store> found =
+                configs.stream()
+                        .filter(config -> !logs.isLeftOut(config.self(), survivors))
+                        .flatMap(config -> inspect(config, warnings).stream())
+                        .toList();
+        RestorePoint point = inPositions(typed, found);
         Path file = scratch.resolve("state");
-        try (KvStore store = stores(first).open(storeContext(first, scratch))) {
-            VersionedStore versioned = new VersionedStore(store);
-            StateMachine state = new KvStateMachine(versioned);
-            List<NodeId> nodes = new ArrayList<>();
-            for (NodeConfig config : configs) {
-                if (!logs.isLeftOut(config.self(), survivors)
-                        && (takeStore(config, state, file, warnings)
-                                || survivors.nodes().contains(config.self()))) {
-                    nodes.add(config.self());
-                }
+        Set<NodeId> nodes = new TreeSet<>(survivors.nodes());
+        Map<NodeId, Long> applied = new HashMap<>();
+        List<SurvivingState> usable = new ArrayList<>();
+        for (Store store : found) {
+            nodes.add(store.config().self());
+            applied.put(store.config().self(), store.position());
+            if (store.position() > 0
+                    && point.includes(store.position(), store.timeMillis().orElse(0))) {
+                usable.add(
+                        new SurvivingState(
+                                store.position(),
+                                state -> copy(store.config(), state, file, warnings)));
             }
-            long applied = logs.advance(survivors, state);
+        }
+        try (ScratchState state =
+                new ScratchState(
+                        stores(first),
+                        storeContext(first, scratch),
+                        scratch.resolve(NodeConfig.STORE_FOLDER))) {
+            SalvageReplay.Reached reached =
+                    new SalvageReplay(survivors, state, usable, applied, warnings).upTo(point);
             return new SalvagedState(
                     file,
-                    applied,
-                    write(versioned.view(), file),
+                    reached.decided(),
+                    write(state.view(), file),
+                    reached.timeMillis(),
                     survivors.engine().orElse(first.engine()),
                     List.copyOf(nodes));
         }
     }
 
     /**
-     * Copies a node's store into {@code state} if the store is newer. Returns whether the store is
-     * usable.
+     * Where a node's store stands.
+     *
+     * @param versionOffset how far its versions are ahead of its positions
      */
-    private static boolean takeStore(
-            NodeConfig config, StateMachine state, Path file, Consumer<String> warnings)
-            throws IOException {
-        String leftOut = "the store of node " + config.self() + " is left out: ";
+    private record Store(
+            NodeConfig config, long position, long versionOffset, OptionalLong timeMillis) {}
+
+    /** Empty if the node has no usable store. */
+    private static Optional<Store> inspect(NodeConfig config, Consumer<String> warnings) {
         if (new DivergenceMark(config.dataDirectory()).read().isPresent()) {
-            warnings.accept(leftOut + "it has diverged");
-            return false;
+            warnings.accept(leftOut(config) + "it has diverged");
+            return Optional.empty();
         }
-        long position = 0;
         try (KvStore store = openStore(config)) {
             if (store == null) {
-                return false;
+                return Optional.empty();
             }
-            if (store.appliedPosition() > state.lastApplied()) {
-                position = write(store.view(), file);
-            }
+            VersionedStore state = new VersionedStore(store);
+            long position = state.appliedPosition();
+            return Optional.of(
+                    new Store(
+                            config,
+                            position,
+                            state.version() - position,
+                            ScratchState.timeOf(state)));
         } catch (ConsensusException | UncheckedIOException e) {
-            warnings.accept(leftOut + e.getMessage());
+            warnings.accept(leftOut(config) + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** The versions of a restored cluster are far above all its positions. */
+    private static RestorePoint inPositions(RestorePoint point, List<Store> stores) {
+        long offset = stores.stream().mapToLong(Store::versionOffset).max().orElse(0);
+        return point instanceof RestorePoint.Position typed && typed.last() > offset
+                ? new RestorePoint.Position(typed.last() - offset)
+                : point;
+    }
+
+    /** Copies a node's store into a state, by way of a file. Returns false if it is unreadable. */
+    private static boolean copy(
+            NodeConfig config, StateMachine state, Path file, Consumer<String> warnings)
+            throws IOException {
+        long position;
+        try (KvStore store = Objects.requireNonNull(openStore(config))) {
+            position = write(store.view(), file);
+        } catch (ConsensusException | UncheckedIOException e) {
+            warnings.accept(leftOut(config) + e.getMessage());
             return false;
         }
-        if (position > 0) {
-            try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-                state.restore(position, in);
-            }
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            state.restore(position, in);
         }
         return true;
+    }
+
+    private static String leftOut(NodeConfig config) {
+        return "the store of node " + config.self() + " is left out: ";
     }
 
     /** Writes a snapshot to a file, closes the snapshot, and returns its log position. */
