@@ -66,11 +66,6 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>consensus-backup</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
         <artifactId>admin-protocol</artifactId>
         <version>${project.version}</version>
       </dependency>
