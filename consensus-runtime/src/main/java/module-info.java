@@ -19,6 +19,9 @@ module io.quorate.runtime {
     exports io.quorate.runtime.restore;
     exports io.quorate.runtime.session;
     exports io.quorate.runtime.storage;
+    exports io.quorate.runtime.support;
+
+    uses io.quorate.runtime.backup.BackupSchedulerProvider;
 
     provides io.quorate.api.ReplicaRuntime with
             io.quorate.runtime.replica.HostedReplicaRuntime;

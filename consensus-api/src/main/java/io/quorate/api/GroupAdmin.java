@@ -3,6 +3,7 @@ package io.quorate.api;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -85,6 +86,9 @@ public interface GroupAdmin {
      * lack acknowledged commands.
      */
     CompletionStage<Long> backupLocal(Path file);
+
+    /** Empty unless the replica has {@linkplain ReplicaBuilder#backups scheduled backups}. */
+    Optional<BackupStatus> backupStatus();
 
     /**
      * Changes the engine of the running group. All members must be up, and have that engine on

@@ -11,6 +11,11 @@ record PlainGroup(
         implements ReplicaRuntime.Group {
 
     static PlainGroup start(ReplicaRuntime.ReplicaPlan plan) {
+        if (plan.backups().isPresent()) {
+            throw new ConsensusError.Invalid(
+                            "scheduled backups need the modules io.quorate:consensus-backup and consensus-runtime")
+                    .asException();
+        }
         return OpenParts.open(parts -> start(plan, parts));
     }
 

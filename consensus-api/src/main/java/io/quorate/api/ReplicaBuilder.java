@@ -40,6 +40,7 @@ public final class ReplicaBuilder {
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
     private Duration digestInterval = DigestInterval.MIN;
     private Optional<AdminChoice> admin = Optional.empty();
+    private Optional<Map<String, String>> backups = Optional.empty();
 
     ReplicaBuilder(NodeId self, List<Member> members, Path folder, StateMachine stateMachine) {
         this.self = self;
@@ -166,6 +167,20 @@ public final class ReplicaBuilder {
     }
 
     /**
+     * Keeps encrypted snapshots and all commands in a folder or an object store, from which the
+     * state at any second can be restored. Give all replicas the same settings. A store that fails
+     * holds up no command; it becomes a {@link Concern}. It needs the module {@code
+     * consensus-backup}, and for S3 {@code backup-s3}.
+     *
+     * @param settings at least {@code folder} or {@code url}, and {@code recipients}, as the
+     *     manual's page on backups lists them
+     */
+    public ReplicaBuilder backups(Map<String, String> settings) {
+        backups = Optional.of(Map.copyOf(settings));
+        return this;
+    }
+
+    /**
      * Creates the parts and starts them. If one cannot be created or started, those already opened
      * are closed.
      *
@@ -209,7 +224,8 @@ public final class ReplicaBuilder {
                         engineLimits,
                         submitLimits,
                         List.copyOf(listeners),
-                        digestInterval);
+                        digestInterval,
+                        backups);
         return OpenParts.open(parts -> open(plan, parts));
     }
 

@@ -45,6 +45,7 @@ public final class ReplicaNodeBuilder {
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
     private Duration digestInterval = DigestInterval.MIN;
     private Optional<AdminChoice> admin = Optional.empty();
+    private Optional<Map<String, String>> backups = Optional.empty();
     private NodeLimits nodeLimits = NodeLimits.DEFAULT;
     private boolean balancesLeaders = true;
     private Set<Integer> removedGroups = Set.of();
@@ -163,6 +164,12 @@ public final class ReplicaNodeBuilder {
         return this;
     }
 
+    /** As {@link ReplicaBuilder#backups}, for each open group. */
+    public ReplicaNodeBuilder backups(Map<String, String> settings) {
+        backups = Optional.of(Map.copyOf(settings));
+        return this;
+    }
+
     /**
      * Starts the node, without opening any of its groups. A damaged log is repaired first, as in
      * {@link ReplicaBuilder#start}.
@@ -217,7 +224,8 @@ public final class ReplicaNodeBuilder {
                         nodeLimits,
                         balancesLeaders,
                         removedGroups,
-                        digestInterval);
+                        digestInterval,
+                        backups);
         return OpenParts.open(
                 parts -> {
                     Optional<AdminPortProvider.Port> port =

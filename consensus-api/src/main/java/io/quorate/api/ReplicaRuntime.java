@@ -70,7 +70,8 @@ public interface ReplicaRuntime {
             EngineLimits engineLimits,
             SubmitLimits submitLimits,
             List<EngineListener> listeners,
-            Duration digestInterval) {
+            Duration digestInterval,
+            Optional<Map<String, String>> backups) {
 
         /** The context for the engine, on the parts that were opened for it. */
         public EngineContext context(Storage opened, Transport connected, Membership initial) {
@@ -110,9 +111,10 @@ public interface ReplicaRuntime {
             NodeLimits nodeLimits,
             boolean balancesLeaders,
             Set<Integer> removedGroups,
-            Duration digestInterval) {
+            Duration digestInterval,
+            Optional<Map<String, String>> backups) {
 
-        /** A plan with the default interval of digests. */
+        /** A plan with the default interval of digests, and without backups. */
         public NodePlan(
                 ClusterId cluster,
                 Member self,
@@ -139,7 +141,8 @@ public interface ReplicaRuntime {
                     nodeLimits,
                     balancesLeaders,
                     removedGroups,
-                    DigestInterval.MIN);
+                    DigestInterval.MIN,
+                    Optional.empty());
         }
     }
 

@@ -38,7 +38,7 @@ public record Setting(
         NUMBER,
         /** A decimal number between 0 and 1. */
         FRACTION,
-        /** An integer followed by {@code ms}, {@code s}, {@code m} or {@code h}. */
+        /** An integer followed by {@code ms}, {@code s}, {@code m}, {@code h} or {@code d}. */
         DURATION,
         /**
          * A number of bytes, optionally followed by {@code B}, {@code KiB}, {@code MiB} or {@code
@@ -53,7 +53,7 @@ public record Setting(
         PATH
     }
 
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,15})\\s*(ms|s|m|h)");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,15})\\s*(ms|s|m|h|d)");
     private static final Pattern SIZE = Pattern.compile("(\\d{1,18})\\s*(B|KiB|MiB|GiB)?");
 
     public Setting {
@@ -108,6 +108,11 @@ public record Setting(
     /** A setting for a file or folder. An empty default makes it optional. */
     public static Setting path(String key, String defaultValue, String description) {
         return new Setting(key, Type.PATH, defaultValue, List.of(), 0, 0, description);
+    }
+
+    /** This setting under another key, such as one with the prefix of its provider. */
+    public Setting withKey(String newKey) {
+        return new Setting(newKey, type, defaultValue, choices, min, max, description);
     }
 
     /**
@@ -220,6 +225,7 @@ public record Setting(
             case "s" -> 1_000;
             case "m" -> 60_000;
             case "h" -> 3_600_000;
+            case "d" -> 86_400_000;
             case "KiB" -> 1L << 10;
             case "MiB" -> 1L << 20;
             case "GiB" -> 1L << 30;

@@ -3,15 +3,19 @@ package io.quorate.api.support;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * File operations that survive a power failure. Each is durable when it returns. If one throws, its
@@ -44,6 +48,20 @@ public final class DurableFiles {
             }
         }
         syncDirectory(parent);
+    }
+
+    /** Deletes a directory and all below it, if it exists. Only the end result is durable. */
+    public static void deleteTree(Path directory) throws IOException {
+        if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            try (Stream<Path> entries = Files.walk(directory)) {
+                for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(entry);
+                }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+            syncDirectory(parentOf(directory));
+        }
     }
 
     /** Creates or replaces a small text file, in UTF-8. A crash leaves the old or the new text. */

@@ -1,6 +1,7 @@
 package io.quorate.runtime.backup;
 
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.storage.SpareSpace;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

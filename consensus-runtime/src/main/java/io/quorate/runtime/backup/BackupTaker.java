@@ -10,6 +10,7 @@ import io.quorate.api.StateSnapshot;
 import io.quorate.api.support.Shortage;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.storage.SpareSpace;
 import io.quorate.runtime.support.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,5 +1,6 @@
 package io.quorate.runtime.backup;
 
+import io.quorate.runtime.storage.SpareSpace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -10,14 +11,23 @@ import java.util.zip.CRC32C;
 /** Internal: writes a file in the {@link BackupFormat}. */
 public final class BackupWriter {
 
-    private final StagedFile file;
+    /** Where a backup is written: a {@link StagedFile}, or a pipe. */
+    public interface Target {
+        /** The content, unbuffered. The caller must not close it. */
+        OutputStream out();
+
+        /** Called when the content is complete. */
+        void publish() throws IOException;
+    }
+
+    private final Target file;
     private final BackupInfo info;
     private final DigestOutputStream hashed;
     private final CRC32C crc = new CRC32C();
     private long written;
 
     /** Writes the header. */
-    public BackupWriter(StagedFile file, BackupInfo info) throws IOException {
+    public BackupWriter(Target file, BackupInfo info) throws IOException {
         this.file = file;
         this.info = info;
         this.hashed = new DigestOutputStream(file.out(), BackupFormat.newHash());
@@ -38,7 +48,7 @@ public final class BackupWriter {
     }
 
     /** Writes and publishes a whole backup. */
-    public static BackupInfo save(BackupSource source, StagedFile file) throws IOException {
+    public static BackupInfo save(BackupSource source, Target file) throws IOException {
         BackupWriter writer = new BackupWriter(file, source.info());
         source.state()
                 .writeTo(

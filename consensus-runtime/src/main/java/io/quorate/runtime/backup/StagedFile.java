@@ -15,7 +15,7 @@ import java.util.UUID;
  * Internal: a new file that is written under a temporary name, and renamed when it is complete and
  * durable, so that a partial file is never mistaken for a complete one. Only its owner may read it.
  */
-public final class StagedFile implements AutoCloseable {
+public final class StagedFile implements BackupWriter.Target, AutoCloseable {
     private final Path file;
     private final Path temporary;
     private final FileOutputStream out;
@@ -66,12 +66,13 @@ public final class StagedFile implements AutoCloseable {
         return file.resolveSibling("");
     }
 
-    /** The content, unbuffered. The caller must not close it. */
+    @Override
     public OutputStream out() {
         return out;
     }
 
     /** Syncs the content, and gives the file its final name. */
+    @Override
     public void publish() throws IOException {
         out.getFD().sync();
         out.close();

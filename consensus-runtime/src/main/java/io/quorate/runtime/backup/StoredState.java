@@ -30,8 +30,21 @@ record StoredState(long position, InputStream in) implements StateSnapshot {
      */
     private static final int SNAPSHOTS_MAX = 3;
 
+    /** Opens the current snapshot of a store. */
+    interface Opener<T> {
+        T open(SnapshotStore store, SnapshotInfo info) throws IOException;
+    }
+
     /** Takes a snapshot with all commands up to {@code applied}, and opens it. */
     static StoredState take(SwitchableEngine engine, long applied)
+            throws IOException, InterruptedException {
+        return take(
+                engine,
+                applied,
+                (store, info) -> new StoredState(info.position(), store.open(info)));
+    }
+
+    static <T> T take(SwitchableEngine engine, long applied, Opener<T> opener)
             throws IOException, InterruptedException {
         long begun = System.nanoTime();
         int taken = 0;
@@ -41,7 +54,7 @@ record StoredState(long position, InputStream in) implements StateSnapshot {
             taken = serving.isPresent() && serving.equals(openGeneration(engine)) ? taken + 1 : 0;
             if (taken > 0) {
                 long positionMin = taken < SNAPSHOTS_MAX ? applied : 0;
-                Optional<StoredState> state = open(engine, serving.get(), positionMin);
+                Optional<T> state = open(engine, serving.get(), positionMin, opener);
                 if (state.isPresent()) {
                     return state.get();
                 }
@@ -63,8 +76,9 @@ record StoredState(long position, InputStream in) implements StateSnapshot {
         return engine.generation().filter(any -> engine.step() != ChangeStep.SEALED);
     }
 
-    private static Optional<StoredState> open(
-            SwitchableEngine engine, Generation generation, long positionMin) throws IOException {
+    private static <T> Optional<T> open(
+            SwitchableEngine engine, Generation generation, long positionMin, Opener<T> opener)
+            throws IOException {
         SnapshotStore store = engine.snapshots(generation);
         while (true) {
             SnapshotInfo info = store.current().orElse(null);
@@ -72,7 +86,7 @@ record StoredState(long position, InputStream in) implements StateSnapshot {
                 return Optional.empty();
             }
             try {
-                return Optional.of(new StoredState(info.position(), store.open(info)));
+                return Optional.of(opener.open(store, info));
             } catch (IOException e) {
                 // A newer snapshot may have replaced it.
                 if (store.current().equals(Optional.of(info))) {

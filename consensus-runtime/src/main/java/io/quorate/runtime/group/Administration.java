@@ -1,5 +1,6 @@
 package io.quorate.runtime.group;
 
+import io.quorate.api.BackupStatus;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
@@ -254,6 +255,11 @@ final class Administration implements GroupAdmin {
     @Override
     public CompletionStage<Long> backupLocal(Path file) {
         return CompletableFuture.allOf().thenCompose(now -> group.backups().save(file, true));
+    }
+
+    @Override
+    public Optional<BackupStatus> backupStatus() {
+        return group.backupStatus();
     }
 
     @Override

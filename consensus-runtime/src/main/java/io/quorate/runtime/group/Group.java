@@ -1,5 +1,6 @@
 package io.quorate.runtime.group;
 
+import io.quorate.api.BackupStatus;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -10,13 +11,17 @@ import io.quorate.api.ReservedGroups;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.BackupTaker;
+import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.runtime.session.SubmittedCommands;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +50,8 @@ public final class Group implements AutoCloseable {
     private final ForwardedOperations operations;
     private final Administration admin;
     private final Optional<Path> backupFolder;
+    private final Optional<ScheduledBackup> scheduled;
+    private final Supplier<Optional<String>> history;
     private final List<Supplier<List<Concern>>> concerns = new CopyOnWriteArrayList<>();
 
     Group(GroupBuilder plan, OpenParts parts) {
@@ -72,8 +79,10 @@ public final class Group implements AutoCloseable {
                                                 plan.newLanes("submit"),
                                                 plan.wallMillis)));
         this.digests = sessions.map(created -> parts.add(newDigests(created, plan.digestInterval)));
-        StateMachine state = digests.map(Digests::stateMachine).orElse(context.stateMachine());
-        this.engine = parts.add(plan.engine.apply(context.withStateMachine(state), plan));
+        this.scheduled = plan.schedule.map(schedule -> parts.add(newBackup(schedule)));
+        this.history = plan.schedule.map(GroupBuilder.Schedule::history).orElse(Optional::empty);
+        this.engine =
+                parts.add(plan.engine.apply(context.withStateMachine(outermostState()), plan));
         Polls polls = parts.add(new Polls(lanes));
         this.leader = new LeaderOperations(engine, polls, plan.addressProblem);
         this.operations = new ForwardedOperations(engine, leader, calls, polls);
@@ -82,7 +91,33 @@ public final class Group implements AutoCloseable {
         engine.addListener(snapshots);
         addConcerns(snapshots::concerns);
         digests.ifPresent(created -> addConcerns(created::concerns));
+        scheduled.ifPresent(backup -> addConcerns(backup::concerns));
         watchProgress();
+    }
+
+    private ScheduledBackup newBackup(GroupBuilder.Schedule schedule) {
+        BackupOrigin origin =
+                new BackupOrigin(context.cluster(), context.self(), true, context.group());
+        return schedule.scheduler().add(origin, schedule.storage());
+    }
+
+    private StateMachine outermostState() {
+        StateMachine state = digests.map(Digests::stateMachine).orElse(context.stateMachine());
+        return scheduled
+                .map(backup -> backup.record(state, SubmittedCommands::timeOf))
+                .orElse(state);
+    }
+
+    private final class Subject implements BackupSubject {
+        @Override
+        public ConsensusEngine engine() {
+            return engine;
+        }
+
+        @Override
+        public Optional<String> history() {
+            return history.get();
+        }
     }
 
     private void watchProgress() {
@@ -134,6 +169,7 @@ public final class Group implements AutoCloseable {
         sessions.ifPresent(created -> created.start(engine));
         digests.ifPresent(created -> created.start(snapshotBytes()));
         calls.start();
+        scheduled.ifPresent(backup -> backup.start(new Subject()));
     }
 
     /** What the group was built on, with the application's own state machine. */
@@ -195,6 +231,10 @@ public final class Group implements AutoCloseable {
                         "backups need an engine that can be changed, and no"
                                 + " engine factory of your own")
                 .asException();
+    }
+
+    Optional<BackupStatus> backupStatus() {
+        return scheduled.map(ScheduledBackup::status);
     }
 
     /** Adds a source of {@link #concerns}. It must not block. */

@@ -6,6 +6,8 @@ import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.support.DigestInterval;
 import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.backup.BackupScheduler;
+import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.GroupHost;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Chooses the parts of a {@link Group}. By default, it runs on real threads and the real clock. */
 public final class GroupBuilder {
@@ -24,10 +27,17 @@ public final class GroupBuilder {
     final BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine;
     Optional<SubmitLimits> submitLimits = Optional.empty();
     Optional<Path> backupFolder = Optional.empty();
+    Optional<Schedule> schedule = Optional.empty();
     Duration digestInterval = DigestInterval.MIN;
     LongSupplier wallMillis = System::currentTimeMillis;
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
     private Function<String, Lanes> lanes = Lanes::withThreads;
+
+    /** See {@link #scheduledBackups}. */
+    record Schedule(
+            BackupScheduler scheduler,
+            Supplier<String> storage,
+            Supplier<Optional<String>> history) {}
 
     private GroupBuilder(
             EngineContext context,
@@ -71,6 +81,21 @@ public final class GroupBuilder {
      */
     public GroupBuilder backups(Path folder) {
         backupFolder = Optional.of(folder);
+        return this;
+    }
+
+    /**
+     * Adds an application's scheduled backups, if its node has a scheduler. The group must be able
+     * to change its engine.
+     *
+     * @param storage as for {@link BackupScheduler#add}
+     * @param history as {@link BackupSubject#history}
+     */
+    public GroupBuilder scheduledBackups(
+            Optional<BackupScheduler> scheduler,
+            Supplier<String> storage,
+            Supplier<Optional<String>> history) {
+        schedule = scheduler.map(present -> new Schedule(present, storage, history));
         return this;
     }
 

@@ -14,6 +14,8 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.backup.BackupScheduler;
+import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
@@ -83,7 +85,12 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         new PeerNodes(plan.self().id(), plan.nodes(), transport, control::nanoTime),
                         new NodeBudget(plan.nodeLimits().requestBytesMax()),
                         new GroupChanges(),
-                        control);
+                        control,
+                        plan.backups()
+                                .map(
+                                        given ->
+                                                BackupSchedulerProvider.open(
+                                                        plan.self().id(), plan.folder(), given)));
         this.settings = new GroupSettings(environment.engines(), plan.engineSettings());
         this.loop =
                 new NodeLoop(
@@ -218,7 +225,13 @@ public final class GroupNode implements ReplicaRuntime.Node {
     private HostedGroup start(int number, StateMachine state) {
         GroupRestore.adopt(number, state, settings, node);
         HostedGroup group =
-                new HostedGroup(node.catalog().get(number), state, settings, node, this::onClosed);
+                new HostedGroup(
+                        node.catalog().get(number),
+                        state,
+                        settings,
+                        node,
+                        () -> gate.status().id(),
+                        this::onClosed);
         group.start();
         HostedGroup earlier = open.put(number, group);
         Invariant.check(earlier == null, "group %d is open twice", number);
@@ -343,6 +356,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 group,
                 () -> {
                     node.catalog().remove(group);
+                    node.backups().ifPresent(scheduler -> scheduler.remove(group));
                     failRepair(group, invalid("group " + group + " was removed"));
                     return true;
                 });
@@ -473,6 +487,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         try {
             List.copyOf(open.values()).forEach(HostedGroup::closeAndWait);
         } finally {
+            node.backups().ifPresent(BackupScheduler::close);
             repair.close();
             node.transport().close();
             node.storage().close();

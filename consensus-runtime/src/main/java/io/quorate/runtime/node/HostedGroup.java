@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
             StateMachine state,
             GroupSettings settings,
             SharedParts node,
+            Supplier<Optional<String>> nodeHistory,
             Consumer<HostedGroup> onClosed) {
         this.number = stored.group();
         this.founding = stored.founding();
@@ -87,6 +89,10 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         .sessions(node.plan().submitLimits())
                         .digestInterval(node.plan().digestInterval())
                         .backups(node.plan().folder())
+                        .scheduledBackups(
+                                node.backups(),
+                                () -> withLineage(storage.incarnation().toString()),
+                                () -> nodeHistory.get().map(this::withLineage))
                         .clock(node.environment().wallMillis())
                         .build();
         this.sessions = group.sessions().orElseThrow();
@@ -97,6 +103,12 @@ final class HostedGroup implements ReplicaRuntime.Group {
         parts.add(admission::close);
         parts.add(this::closeDeliveries);
         parts.add(group);
+    }
+
+    /** An ID of the node, extended to tell this group from all its others, past and future. */
+    private String withLineage(String id) {
+        Lineage lineage = catalog.get(number).lineage();
+        return "%s-group-%s-%x-%s".formatted(id, number, lineage.founders(), lineage.life());
     }
 
     /** Recovers the replica. If that fails, the group is closed. */

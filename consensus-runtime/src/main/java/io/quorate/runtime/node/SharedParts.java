@@ -6,10 +6,12 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.support.Fields;
+import java.util.Optional;
 
 /**
  * What all groups of a node share.
@@ -25,7 +27,8 @@ record SharedParts(
         PeerNodes peers,
         NodeBudget budget,
         GroupChanges changes,
-        Lanes control) {
+        Lanes control,
+        Optional<BackupScheduler> backups) {
 
     NodeId self() {
         return plan.self().id();

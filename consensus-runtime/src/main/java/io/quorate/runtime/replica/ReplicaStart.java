@@ -14,6 +14,8 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.backup.BackupScheduler;
+import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.StoredGroup;
@@ -67,6 +69,8 @@ final class ReplicaStart {
      * ConsensusError.Amnesia}.
      */
     ReplicaRuntime.Group start() {
+        // Before any file is touched, so that a mistake in the settings changes nothing.
+        newScheduler().ifPresent(BackupScheduler::close);
         ReplicaRestore.adopt(plan, factory instanceof SwitchableEngineFactory);
         if (factory instanceof SwitchableEngineFactory switchable
                 && plan.storage().survivesProcess()) {
@@ -77,6 +81,19 @@ final class ReplicaStart {
             }
         }
         return startRepaired(false);
+    }
+
+    private Optional<BackupScheduler> newScheduler() {
+        if (plan.backups().isPresent() && !(factory instanceof SwitchableEngineFactory)) {
+            throw new ConsensusError.Invalid(
+                            "backups need an engine that can be changed, and no engine factory of your own")
+                    .asException();
+        }
+        return plan.backups()
+                .map(
+                        given ->
+                                BackupSchedulerProvider.open(
+                                        context.node(), context.directory(), given));
     }
 
     /** Ends a start that has found the replica without the data that it once had. */
@@ -118,6 +135,10 @@ final class ReplicaStart {
                                 .sessions(plan.submitLimits())
                                 .digestInterval(plan.digestInterval())
                                 .backups(context.directory())
+                                .scheduledBackups(
+                                        newScheduler().map(parts::add),
+                                        storage.incarnation()::toString,
+                                        () -> gate.status().id())
                                 .addresses(plan.transport()::addressProblem)
                                 .build());
         plan.listeners().forEach(group.engine()::addListener);

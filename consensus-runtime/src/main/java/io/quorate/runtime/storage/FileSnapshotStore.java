@@ -384,6 +384,16 @@ final class FileSnapshotStore implements SnapshotStore {
         }
     }
 
+    /** The files of the current snapshot; empty if it is a stream. */
+    Optional<StateFiles> checkpoint(SnapshotInfo info) throws IOException {
+        PublishedSnapshot snapshot = acquire(info);
+        if (snapshot.index().isEmpty()) {
+            snapshot.release();
+            return Optional.empty();
+        }
+        return Optional.of(StateFiles.ofCheckpoint(this, snapshot));
+    }
+
     /** Retains a snapshot, and opens its file. */
     private PublishedSnapshot acquire(SnapshotInfo info) throws IOException {
         PublishedSnapshot snapshot;

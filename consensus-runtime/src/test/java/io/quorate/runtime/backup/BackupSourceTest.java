@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.ClusterId;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.storage.SpareSpace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

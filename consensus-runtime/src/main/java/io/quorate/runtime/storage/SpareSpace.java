@@ -1,6 +1,5 @@
-package io.quorate.runtime.backup;
+package io.quorate.runtime.storage;
 
-import io.quorate.runtime.storage.FreeSpace;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,10 +7,10 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * The disk space that a temporary file may take in a folder: what is left after the needs of the
- * log and the state.
+ * Internal: the disk space that a temporary file may take in a folder: what is left after the needs
+ * of the log and the state.
  */
-final class SpareSpace {
+public final class SpareSpace {
 
     /**
      * How many bytes may be written before the free space is checked again, since other writers
@@ -20,7 +19,7 @@ final class SpareSpace {
     private static final long STEP_BYTES = 1L << 20;
 
     /** A write would take more than the spare space. */
-    static final class ExhaustedException extends IOException {
+    public static final class ExhaustedException extends IOException {
         private static final long serialVersionUID = 1L;
 
         ExhaustedException(Path folder) {
@@ -34,17 +33,17 @@ final class SpareSpace {
     /**
      * @param bytes returns the number of bytes that can be spared now
      */
-    SpareSpace(Path folder, LongSupplier bytes) {
+    public SpareSpace(Path folder, LongSupplier bytes) {
         this.folder = folder;
         this.bytes = bytes;
     }
 
     /** The spare space on the folder's file system. */
-    static SpareSpace in(Path folder) {
+    public static SpareSpace in(Path folder) {
         return new SpareSpace(folder, () -> FreeSpace.spareBytes(folder));
     }
 
-    Path folder() {
+    public Path folder() {
         return folder;
     }
 
@@ -52,7 +51,7 @@ final class SpareSpace {
      * Wraps the output stream of a file in the folder, so that a write fails if it would take more
      * than the spare space.
      */
-    OutputStream limit(OutputStream file) {
+    public OutputStream limit(OutputStream file) {
         return new FilterOutputStream(file) {
             private long allowed;
 

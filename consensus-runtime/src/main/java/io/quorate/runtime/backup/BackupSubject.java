@@ -1,0 +1,38 @@
+package io.quorate.runtime.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.storage.StateFiles;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Internal: the replica of a {@link ScheduledBackup}. The backup's threads call the methods. */
+public interface BackupSubject {
+
+    ConsensusEngine engine();
+
+    /**
+     * Tells this group from all others of its cluster's name, also from earlier ones: letters,
+     * digits and {@code -}. Empty until the group is founded.
+     */
+    Optional<String> history();
+
+    /** Has the engine take a snapshot with all commands up to an applied position, and opens it. */
+    default StateFiles snapshot(long position) throws IOException, InterruptedException {
+        return StoredState.take((SwitchableEngine) engine(), position, StateFiles::of);
+    }
+
+    /** The requests in a command that delete or replace much at once, as lines for operators. */
+    default List<String> destructiveRequests(Bytes command) {
+        return List.of();
+    }
+
+    /** The latest SHA-256 digests of the running state's stream, by position. */
+    default SortedMap<Long, Bytes> digests() {
+        return Collections.emptySortedMap();
+    }
+}
