@@ -1,6 +1,7 @@
 package io.quorate.backup.store;
 
 import io.quorate.api.support.DurableFiles;
+import io.quorate.runtime.storage.FreeSpace;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -45,6 +46,11 @@ public final class FolderStore implements ObjectStore {
 
     private static final int MOVES_MAX = 10;
 
+    /** Objects leave this share of the disk spare, up to a limit. */
+    private static final int FREE_SHARE_DIVISOR = 10;
+
+    private static final long FREE_BYTES_KEPT_MAX = 4L << 30;
+
     private final Path root;
 
     /** Has the objects that are being written. */
@@ -68,6 +74,7 @@ public final class FolderStore implements ObjectStore {
                 file,
                 () -> {
                     DurableFiles.createDirectories(drafts);
+                    requireRoom(content.length);
                     try {
                         write(draft, content);
                         publish(draft, file);
@@ -76,6 +83,16 @@ public final class FolderStore implements ObjectStore {
                     }
                     return file;
                 });
+    }
+
+    /** The folder may be on a node's disk, if only because another one is not mounted. */
+    private void requireRoom(int bytes) throws IOException {
+        long kept =
+                Math.min(FREE_BYTES_KEPT_MAX, root.toFile().getTotalSpace() / FREE_SHARE_DIVISOR);
+        if (FreeSpace.spareBytes(root) - bytes < kept) {
+            throw new IOException(
+                    "its disk is nearly full; free some space, or shorten the retention");
+        }
     }
 
     private void write(Path draft, byte[] content) throws IOException {

@@ -1,0 +1,9 @@
+/**
+ * Reads an archive: {@link io.quorate.backup.restore.RestorableRange} says what it holds, {@link
+ * io.quorate.backup.restore.StateRestore} rebuilds a state, and {@link
+ * io.quorate.backup.restore.Verifier} checks all of it. Internal.
+ */
+@NullMarked
+package io.quorate.backup.restore;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,184 @@
+package io.quorate.backup.schedule;
+
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.archive.ArchiveId;
+import io.quorate.backup.archive.LogName;
+import io.quorate.backup.archive.LogObject;
+import io.quorate.backup.archive.LoggedCommand;
+import io.quorate.runtime.backup.BackupSubject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Uploads the commands in a spool that the archive lacks, and releases those that it has. The
+ * leader uploads at once; any other replica if nobody has for a while. For one thread.
+ *
+ * <p>Invariant: a command is released only if a listing or an upload has shown an object with it.
+ */
+final class LogUploader {
+    /** How much longer than the leader the others wait between two looks at the archive. */
+    private static final int FOLLOWER_TICKS = 4;
+
+    private static final int PAGE_OBJECTS = 1_000;
+
+    /** The archive has other commands than this replica: a copy of the cluster writes to it. */
+    static final class ForkException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        ForkException(ArchiveId archive, long position) {
+            super(
+                    "%s has another command at position %s, so a copy or an earlier state of this cluster has written there"
+                            .formatted(archive, position));
+        }
+    }
+
+    private final Archive archive;
+    private final Spool spool;
+    private final BackupSettings settings;
+    private final BackupSubject subject;
+    private final Frontier frontier;
+    private final Pause pause = new Pause();
+
+    /** All commands up to here are in the archive, or are not in the spool. */
+    private long released;
+
+    /** What {@link #released} was when the last run ended with commands left; else -1. */
+    private long stuckAt = -1;
+
+    LogUploader(
+            Archive archive,
+            Spool spool,
+            BackupSettings settings,
+            BackupSubject subject,
+            Frontier frontier) {
+        this.archive = archive;
+        this.spool = spool;
+        this.settings = settings;
+        this.subject = subject;
+        this.frontier = frontier;
+    }
+
+    /**
+     * Does what is due.
+     *
+     * @return false if nothing was
+     */
+    boolean run(long nowMillis) throws IOException {
+        released = Math.min(released, spool.takeRewind());
+        boolean leads = subject.engine().status().leading();
+        if (frontier.position() >= spool.needed() && released >= spool.needed()) {
+            frontier.onCaughtUp(nowMillis);
+            return true;
+        }
+        if (!pause.isOver(
+                nowMillis,
+                settings.logIntervalMillis() + (leads ? 0 : settings.ticks(FOLLOWER_TICKS)))) {
+            return false;
+        }
+        pause.begin(nowMillis);
+        transfer(leads);
+        frontier.update(archive, spool.continuesAfter(released));
+        return true;
+    }
+
+    /** Uploads all that the archive lacks, whether or not this replica leads. */
+    void flush() throws IOException {
+        released = Math.min(released, spool.takeRewind());
+        transfer(true);
+    }
+
+    private void transfer(boolean isOwnTurn) throws IOException {
+        boolean uploads = isOwnTurn;
+        long wanted = spool.needed();
+        while (released < wanted) {
+            Spool.Batch batch = spool.read(released).orElse(null);
+            if (batch == null) {
+                released = wanted;
+                break;
+            }
+            List<LogName> stored = objectsFrom(batch.after());
+            requireSameCommands(batch, stored);
+            if (releaseStored(batch, stored)) {
+                continue;
+            }
+            uploads |= stuckAt == released;
+            if (!uploads) {
+                stuckAt = released;
+                return;
+            }
+            upload(batch, stored);
+        }
+        stuckAt = -1;
+    }
+
+    private List<LogName> objectsFrom(long position) throws IOException {
+        List<LogName> names = new ArrayList<>();
+        archive.listLog(position, name -> names.add(name) && names.size() < PAGE_OBJECTS);
+        return names;
+    }
+
+    /** Compares the first and the last command of each object with this replica's. */
+    private void requireSameCommands(Spool.Batch batch, List<LogName> stored) throws ForkException {
+        if (stored.stream().allMatch(name -> name.last() <= batch.after())) {
+            return;
+        }
+        NavigableMap<Long, LoggedCommand> own = new TreeMap<>();
+        batch.commands().forEach(command -> own.put(command.position(), command));
+        for (LogName name : stored) {
+            if (name.after() >= batch.after() && name.after() < batch.last()) {
+                require(own.higherEntry(name.after()).getValue(), name.firstFingerprint());
+            }
+            if (name.last() > batch.after() && name.last() <= batch.last()) {
+                require(own.ceilingEntry(name.last()).getValue(), name.lastFingerprint());
+            }
+        }
+    }
+
+    private void require(LoggedCommand own, int fingerprint) throws ForkException {
+        if (own.fingerprint() != fingerprint) {
+            throw new ForkException(archive.id(), own.position());
+        }
+    }
+
+    /** Releases the batch's first commands as far as the objects have them; false if none. */
+    private boolean releaseStored(Spool.Batch batch, List<LogName> stored) {
+        long position = batch.after();
+        for (LogName name : stored) {
+            if (name.continues(position)) {
+                position = name.last();
+                frontier.extend(name);
+            }
+        }
+        if (position > batch.after()) {
+            release(Math.min(position, batch.last()));
+        }
+        return position > batch.after();
+    }
+
+    private void upload(Spool.Batch batch, List<LogName> stored) throws IOException {
+        boolean isDestructive =
+                batch.commands().stream()
+                        .anyMatch(
+                                command ->
+                                        !subject.destructiveRequests(command.decision().command())
+                                                .isEmpty());
+        LogName name = LogName.of(batch.after(), batch.commands(), isDestructive);
+        String previous =
+                stored.stream()
+                        .filter(other -> other.last() == batch.after())
+                        .map(LogName::path)
+                        .findFirst()
+                        .orElse("");
+        archive.put(new LogObject(name, previous, batch.commands()), settings.recipients());
+        frontier.extend(name);
+        release(batch.last());
+    }
+
+    private void release(long position) {
+        released = position;
+        spool.release(position);
+    }
+}

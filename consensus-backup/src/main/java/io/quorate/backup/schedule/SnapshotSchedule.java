@@ -1,0 +1,190 @@
+package io.quorate.backup.schedule;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.archive.SnapshotIndex;
+import io.quorate.backup.archive.SnapshotName;
+import io.quorate.backup.archive.SnapshotSurvey;
+import io.quorate.runtime.backup.BackupSubject;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * Decides when this replica uploads a snapshot. The node that took the last one comes first, since
+ * replicas share no files, and only it can leave out the unchanged ones. The leader and then the
+ * others step in if they see no progress in the archive. For one thread.
+ */
+final class SnapshotSchedule {
+    private static final int POLL_TICKS = 60;
+    private static final int DUE_POLL_TICKS = 2;
+    private static final int SURVEY_TICKS = 3_600;
+    private static final int RETRY_TICKS_MAX = 300;
+
+    /** Time for another replica to fill a gap from its spool. */
+    private static final int GAP_TICKS = 15;
+
+    private static final int PATIENCE_TICKS_MIN = 10;
+    private static final int PATIENCE_TICKS_URGENT = 30;
+    private static final int PATIENCE_TICKS_MAX = 600;
+
+    /** The others wait this share of the interval for a snapshot that is due. */
+    private static final int PATIENCE_DIVISOR = 20;
+
+    private final Archive archive;
+    private final BackupSettings settings;
+    private final BackupSubject subject;
+    private final Frontier frontier;
+    private final SnapshotUpload upload;
+    private final Pause sincePoll = new Pause();
+    private final Pause sinceSurvey = new Pause();
+    private final Pause sinceProgress = new Pause();
+    private final Pause sinceDigest = new Pause();
+
+    private List<SnapshotName> names = List.of();
+    private boolean isNewestDamaged;
+
+    /** The number of parts at the last poll; -1 unless a snapshot was due then. */
+    private int parts = -1;
+
+    private long lastDigest;
+    private int retryTicks;
+
+    SnapshotSchedule(
+            Archive archive,
+            BackupSettings settings,
+            BackupSubject subject,
+            Frontier frontier,
+            SnapshotUpload upload) {
+        this.archive = archive;
+        this.settings = settings;
+        this.subject = subject;
+        this.frontier = frontier;
+        this.upload = upload;
+    }
+
+    /**
+     * Does what is due.
+     *
+     * @param needed as {@link Spool#needed}
+     * @return false if nothing was
+     */
+    boolean run(long nowMillis, long needed) throws IOException, InterruptedException {
+        boolean isWanted = needed > 0 && isDue(nowMillis);
+        long pauseTicks = retryTicks > 0 ? retryTicks : isWanted ? DUE_POLL_TICKS : POLL_TICKS;
+        if (!sincePoll.isOver(nowMillis, settings.ticks(pauseTicks))) {
+            return false;
+        }
+        sincePoll.begin(nowMillis);
+        int failedBefore = retryTicks;
+        retryTicks = DUE_POLL_TICKS;
+        if (!archive.snapshots().equals(names)
+                || sinceSurvey.isOver(nowMillis, settings.ticks(SURVEY_TICKS))) {
+            survey(nowMillis);
+        }
+        boolean hasNoEffect = false;
+        if (needed == 0 || !isDue(nowMillis)) {
+            parts = -1;
+        } else if (isOwnTurn(nowMillis)) {
+            // A failed upload has cost a snapshot, unlike a failed poll.
+            retryTicks = Math.min(RETRY_TICKS_MAX, 2 * Math.max(DUE_POLL_TICKS, failedBefore));
+            hasNoEffect = !takeTurn(nowMillis, needed);
+        }
+        uploadDigest(nowMillis);
+        retryTicks = hasNoEffect ? POLL_TICKS : 0;
+        return true;
+    }
+
+    private SnapshotSurvey survey(long nowMillis) throws IOException {
+        SnapshotSurvey survey = SnapshotSurvey.of(archive);
+        sinceSurvey.begin(nowMillis);
+        names = survey.names();
+        Optional<SnapshotName> newest = survey.newest().map(SnapshotIndex::name);
+        isNewestDamaged = newest.isPresent() && !newest.get().equals(names.get(names.size() - 1));
+        frontier.setSnapshot(newest);
+        return survey;
+    }
+
+    private boolean isDue(long nowMillis) {
+        return isUrgent()
+                || Math.abs(nowMillis - frontier.snapshot().orElseThrow().timeMillis())
+                        >= settings.intervalMillis();
+    }
+
+    private boolean isUrgent() {
+        return frontier.snapshot().isEmpty() || frontier.hasGap() || isNewestDamaged;
+    }
+
+    private boolean isOwnTurn(long nowMillis) throws IOException {
+        int partsNow = archive.parts().size();
+        if (partsNow != parts) {
+            parts = partsNow;
+            sinceProgress.begin(nowMillis);
+        }
+        EngineStatus status = subject.engine().status();
+        return status.health() == EngineStatus.Health.RUNNING
+                && status.leader().isPresent()
+                && (names.isEmpty() || status.applied() >= names.get(names.size() - 1).position())
+                && sinceProgress.isOver(nowMillis, waitMillis(status));
+    }
+
+    private long waitMillis(EngineStatus status) {
+        long patience =
+                isUrgent()
+                        ? settings.ticks(PATIENCE_TICKS_URGENT)
+                        : Math.max(
+                                settings.ticks(PATIENCE_TICKS_MIN),
+                                Math.min(
+                                        settings.ticks(PATIENCE_TICKS_MAX),
+                                        settings.intervalMillis() / PATIENCE_DIVISOR));
+        return (frontier.hasGap() ? settings.ticks(GAP_TICKS) : 0) + placeInLine(status) * patience;
+    }
+
+    /** How many nodes come before this one. */
+    private int placeInLine(EngineStatus status) {
+        Set<NodeId> line = new LinkedHashSet<>();
+        frontier.snapshot()
+                .map(last -> NodeId.of(last.node()))
+                .filter(status.membership()::contains)
+                .ifPresent(line::add);
+        status.leader().ifPresent(line::add);
+        status.membership().members().forEach(member -> line.add(member.id()));
+        line.add(status.node());
+        return List.copyOf(line).indexOf(status.node());
+    }
+
+    /** Returns whether the archive has a new snapshot afterwards. */
+    private boolean takeTurn(long nowMillis, long needed) throws IOException, InterruptedException {
+        Retention retention =
+                new Retention(archive, settings.keepMillis(), settings.intervalMillis());
+        SnapshotSurvey before = survey(nowMillis);
+        // Also first, since a full store takes no snapshot.
+        retention.apply(before, nowMillis);
+        upload.run(survey(nowMillis), needed);
+        retention.apply(survey(nowMillis), nowMillis);
+        parts = -1;
+        return !before.names().containsAll(names);
+    }
+
+    /** The digests let a verification compare a replayed state with the one that has run. */
+    private void uploadDigest(long nowMillis) throws IOException {
+        SortedMap<Long, Bytes> digests = subject.digests();
+        if (subject.engine().status().leading()
+                && !digests.isEmpty()
+                && digests.lastKey() > lastDigest
+                && sinceDigest.isOver(nowMillis, settings.ticks(POLL_TICKS))) {
+            archive.putDigest(
+                    digests.lastKey(),
+                    Objects.requireNonNull(digests.get(digests.lastKey())),
+                    settings.recipients());
+            lastDigest = digests.lastKey();
+            sinceDigest.begin(nowMillis);
+        }
+    }
+}
