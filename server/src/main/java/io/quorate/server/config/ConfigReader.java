@@ -159,6 +159,7 @@ public final class ConfigReader {
                 schema.providers(Part.ENGINE).all().forEach(this::warnOfOtherEngine);
             }
             schema.protocols.forEach(this::checkSettings);
+            checkBackups();
             if (mistakes.isEmpty()) {
                 warnings.addAll(IgnoredSettings.warnings(schema, values, members.members()));
             }
@@ -215,6 +216,17 @@ public final class ConfigReader {
             if (faulty.stream().noneMatch(key -> key.startsWith(prefix))) {
                 protocol.problems(ClientProtocols.settings(protocol, values))
                         .forEach(problem -> mistake(prefix + problem.key(), problem.problem()));
+            }
+        }
+
+        private void checkBackups() {
+            if (faulty.stream().noneMatch(key -> key.startsWith(BackupConfig.PREFIX))) {
+                BackupConfig.problems(values)
+                        .forEach(
+                                problem ->
+                                        mistake(
+                                                BackupConfig.PREFIX + problem.key(),
+                                                problem.problem()));
             }
         }
 

@@ -28,7 +28,7 @@ public final class ConfigReference {
             single settings.
 
             Numbers are whole, except shares, and ranges include their bounds. Durations take \
-            `ms`, `s`, `m` or `h`: `"250ms"`. Sizes are bytes, or take `KiB`, `MiB` or `GiB`.
+            `ms`, `s`, `m`, `h` or `d`: `"250ms"`. Sizes are bytes, or take `KiB`, `MiB` or `GiB`.
 
             Paths in the file are relative to the file; others are relative to the working \
             directory. Data that an earlier version kept in the working directory is used \

@@ -97,7 +97,8 @@ final class ConfigSchema {
                         kvSettings(),
                         serverSettings(),
                         securitySettings(),
-                        logSettings())
+                        logSettings(),
+                        BackupConfig.settings())
                 .flatMap(List::stream)
                 .forEach(this::add);
         for (KvFrontEndProvider protocol : protocols) {
@@ -113,7 +114,7 @@ final class ConfigSchema {
                                     + ClientProtocols.addressKey(protocol.name())
                                     + ", if it has one."));
             for (Setting setting : protocol.settings()) {
-                add(withKey(ClientProtocols.settingKey(protocol, setting.key()), setting));
+                add(setting.withKey(ClientProtocols.settingKey(protocol, setting.key())));
             }
         }
         for (Part part : Part.values()) {
@@ -423,19 +424,8 @@ final class ConfigSchema {
     private void addProvider(Part part, Provider provider) {
         for (Setting setting : provider.settings()) {
             String key = part.key(provider, setting.key());
-            settings.put(key, withKey(key, setting));
+            settings.put(key, setting.withKey(key));
         }
-    }
-
-    private static Setting withKey(String key, Setting setting) {
-        return new Setting(
-                key,
-                setting.type(),
-                setting.defaultValue(),
-                setting.choices(),
-                setting.min(),
-                setting.max(),
-                setting.description());
     }
 
     Map<String, Setting> settings() {

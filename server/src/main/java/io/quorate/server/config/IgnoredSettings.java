@@ -46,6 +46,11 @@ final class IgnoredSettings {
             ignored.report(
                     "while " + ConfigSchema.HTTP_LISTEN + " is off", ConfigSchema.HTTP_TLS::equals);
         }
+        if (BackupConfig.location(values).isEmpty()) {
+            ignored.report(
+                    "without backup.folder or backup.url",
+                    key -> key.startsWith(BackupConfig.PREFIX));
+        }
         schema.protocols.forEach(protocol -> ignored.reportUnserved(protocol, members));
         return ignored.warnings;
     }

@@ -20,6 +20,7 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.HistoryGate;
+import io.quorate.server.backup.NodeBackups;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
 import io.quorate.server.digest.Rebuild;
@@ -63,11 +64,17 @@ final class GroupFactory {
 
     @Singleton
     @Replicated
-    StateMachine stateMachine(GroupHome home, VersionedStore store, Digests digests)
+    StateMachine stateMachine(
+            GroupHome home,
+            VersionedStore store,
+            Digests digests,
+            NodeBackups backups,
+            StoredGroup stored)
             throws IOException {
         StateMachine machine = new KvStateMachine(store);
         boolean isRebuilt = new Rebuild(home.folder()).loadInto(machine);
-        StateMachine digested = digests.takenFrom(machine);
+        StateMachine digested =
+                backups.record(digests.takenFrom(machine), stored.storage().incarnation());
         return isRebuilt ? new RebuiltStateMachine(digested) : digested;
     }
 
@@ -131,7 +138,10 @@ final class GroupFactory {
     @Singleton
     @Standalone
     @Bean(preDestroy = "close")
-    ConsensusEngine standaloneEngine(GroupHome home, NodeId self, VersionedStore store) {
-        return new StandaloneEngine(self, home.number(), new KvStateMachine(store));
+    ConsensusEngine standaloneEngine(
+            GroupHome home, NodeId self, VersionedStore store, NodeBackups backups)
+            throws IOException {
+        return new StandaloneEngine(
+                self, home.number(), backups.recordStandalone(new KvStateMachine(store)));
     }
 }

@@ -54,7 +54,10 @@ public enum ConcernKind {
     CLUSTER_TIME,
 
     /** A copy by {@code quorate migrate} is running, has failed or was killed. */
-    MIGRATION;
+    MIGRATION,
+
+    /** Scheduled backups fail, or are overdue. */
+    BACKUP;
 
     /** The name in the status and the metrics, such as {@code certificate-expiry}. */
     public String word() {

@@ -1,0 +1,45 @@
+package io.quorate.server.backup;
+
+import io.quorate.admin.status.StatusNotes;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.server.digest.Digests;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.status.StatusPart;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+
+/** Starts the scheduled backups once the engine runs, and reports them in the status. */
+@Singleton
+final class BackupService implements NodeService, StatusPart {
+    private final NodeBackups backups;
+    private final ConsensusEngine engine;
+    private final Optional<HistoryGate> gate;
+    private final Digests digests;
+
+    BackupService(
+            NodeBackups backups,
+            ConsensusEngine engine,
+            Optional<HistoryGate> gate,
+            Digests digests) {
+        this.backups = backups;
+        this.engine = engine;
+        this.gate = gate;
+        this.digests = digests;
+    }
+
+    @Override
+    public void start() {
+        backups.start(engine, gate, digests);
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        backups.backup()
+                .ifPresent(
+                        backup ->
+                                backup.concerns()
+                                        .forEach(concern -> StatusNotes.concern(status, concern)));
+    }
+}

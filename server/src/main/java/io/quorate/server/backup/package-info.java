@@ -1,0 +1,5 @@
+/** The scheduled backups of a node, and what they need to know of its commands. */
+@NullMarked
+package io.quorate.server.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,65 @@
+package io.quorate.server.config;
+
+import io.quorate.api.Setting;
+import io.quorate.api.SettingProblem;
+import io.quorate.api.Settings;
+import io.quorate.backup.schedule.SchedulerProvider;
+import io.quorate.runtime.backup.BackupScheduler;
+import io.quorate.runtime.backup.BackupSchedulerProvider;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The table {@code [backup]} of a config. */
+public final class BackupConfig {
+    public static final String PREFIX = "backup.";
+
+    private static final BackupSchedulerProvider PROVIDER = new SchedulerProvider();
+
+    private BackupConfig() {}
+
+    /** The settings, by their keys in a config. */
+    static List<Setting> settings() {
+        return PROVIDER.settings().stream()
+                .map(setting -> setting.withKey(PREFIX + setting.key()))
+                .toList();
+    }
+
+    /** The folder or URL of the backups; empty if the config has none. */
+    public static Optional<String> location(Map<String, String> values) {
+        return Stream.of("url", "folder")
+                .map(key -> values.getOrDefault(PREFIX + key, ""))
+                .filter(location -> !location.isEmpty())
+                .findFirst();
+    }
+
+    /** The table's values, by their keys without the prefix. */
+    public static Map<String, String> given(Map<String, String> values) {
+        return values.entrySet().stream()
+                .filter(value -> value.getKey().startsWith(PREFIX))
+                .collect(
+                        Collectors.toMap(
+                                value -> value.getKey().substring(PREFIX.length()),
+                                Map.Entry::getValue));
+    }
+
+    /** The contradictions among values that are each valid, by keys without the prefix. */
+    static List<SettingProblem> problems(Map<String, String> values) {
+        return location(values).isEmpty()
+                ? List.of()
+                : PROVIDER.problems(Settings.of(PROVIDER, given(values)));
+    }
+
+    /** The scheduler of a node; empty if its config has no backups. */
+    public static Optional<BackupScheduler> open(NodeConfig config) {
+        return location(config.values())
+                .map(
+                        any ->
+                                PROVIDER.open(
+                                        config.self(),
+                                        config.dataDirectory(),
+                                        Settings.of(PROVIDER, given(config.values()))));
+    }
+}
