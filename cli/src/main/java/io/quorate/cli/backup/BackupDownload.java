@@ -5,7 +5,6 @@ import io.quorate.cli.command.ProgressLine;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.BackupWriter;
-import io.quorate.runtime.backup.StagedFile;
 import java.io.IOException;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /** Writes the parts of a backup that a node streams into a file. */
 public final class BackupDownload implements KvAdmin.BackupReceiver {
 
-    private final StagedFile file;
+    private final BackupWriter.Target file;
     private final ProgressLine progress;
     private @Nullable BackupWriter writer;
     private OptionalInt crc32c = OptionalInt.empty();
 
-    public BackupDownload(StagedFile file, ProgressLine progress) {
+    public BackupDownload(BackupWriter.Target file, ProgressLine progress) {
         this.file = file;
         this.progress = progress;
     }
@@ -34,6 +33,11 @@ public final class BackupDownload implements KvAdmin.BackupReceiver {
         } else {
             throw new IOException("the node sent a message that is not the next part of a backup");
         }
+    }
+
+    /** Whether anything was written. */
+    public boolean hasBegun() {
+        return writer != null;
     }
 
     /**

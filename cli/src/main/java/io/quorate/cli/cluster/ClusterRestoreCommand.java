@@ -3,7 +3,12 @@ package io.quorate.cli.cluster;
 import io.quorate.admin.json.Json;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
+import io.quorate.api.support.OpenParts;
+import io.quorate.cli.backup.BackupInput;
+import io.quorate.cli.backup.BackupStore;
+import io.quorate.cli.backup.OpenArchive;
 import io.quorate.cli.backup.Restoration;
+import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
@@ -13,15 +18,17 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.restore.DataFolders;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +44,7 @@ import picocli.CommandLine.Parameters;
                     + " for EVERY node, from the same file, before any of them is started: nodes"
                     + " without it could begin with an empty state. Engine, transport and store may differ from those of the saved"
                     + " cluster; the name must differ.",
+            "From scheduled backups, --at rebuilds the state of any second. On several machines, give all the same position.",
             "Versions, etcd's revisions and generated ids continue far above those of the saved"
                     + " cluster, so none is given out twice. Sessions end, and watchers are told to"
                     + " read again. Counters that applications keep in values go back.",
@@ -47,15 +55,31 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  quorate cluster restore monday.backup --config new/quorate.toml",
             "  quorate cluster restore monday.backup --config new/quorate.toml --node 2 --json",
-            "  quorate cluster restore monday.backup --data data-1 data-2 data-3"
+            "  quorate cluster restore monday.backup --data data-1 data-2 data-3",
+            "  quorate cluster restore --at 2027-01-31T14:05:09Z --identity backup.key --config new/quorate.toml",
+            "  quorate cluster restore s3://backups/shop --at latest --identity backup.key --data data-1"
         })
 @Uses({Uses.JSON, "--group"})
 final class ClusterRestoreCommand extends ClusterCommand {
 
     private static final String SET_ASIDE = "--set-aside";
+    private static final String AT = "--at";
 
-    @Parameters(paramLabel = "FILE", description = "A file that 'quorate cluster backup' wrote.")
-    private Path file = Path.of("");
+    @Parameters(
+            paramLabel = "SOURCE",
+            arity = "0..1",
+            description =
+                    "A file that 'quorate cluster backup' wrote, or - for standard input. With --at, the folder or URL of scheduled backups (default: that in --config).")
+    private @Nullable String source;
+
+    @Option(
+            names = AT,
+            paramLabel = "POINT",
+            converter = RestorePointConverter.class,
+            description = BackupFetchCommand.AT_DESCRIPTION)
+    private @Nullable RestorePoint point;
+
+    @Mixin private ArchiveOptions archive = new ArchiveOptions();
 
     @Option(
             names = "--config",
@@ -80,34 +104,85 @@ final class ClusterRestoreCommand extends ClusterCommand {
                             + " refusing it.")
     private boolean setsAside;
 
+    /** What the backup was read from, for the report. */
+    private String origin = "";
+
     @Override
     public Integer call() throws IOException {
-        if (data.isGiven()) {
-            restoreApplication(data.folders(given(), "--config", "--node", "--set"));
-        } else if (configFile != null) {
-            given().refuse("is for an application's --data", SET_ASIDE, "--group");
-            restoreServer(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err()));
-        } else {
-            throw DataOption.neitherThisNorConfig();
+        try (OpenParts temporary = new OpenParts()) {
+            if (data.isGiven()) {
+                DataFolders folders = data.folders(given(), "--config", "--node", "--set");
+                restoreApplication(folders, read(Optional.empty(), temporary));
+            } else if (configFile != null) {
+                given().refuse("is for an application's --data", SET_ASIDE, "--group");
+                restoreServer(
+                        ConfigFiles.read(configFile, System.getenv(), overrides.all(), err()),
+                        temporary);
+            } else {
+                throw DataOption.neitherThisNorConfig();
+            }
         }
         return ExitCode.DONE;
     }
 
-    private BackupFile verified() throws IOException {
-        ProgressLine checking = new ProgressLine(err(), "bytes checked");
-        long all = Files.size(file);
-        BackupFile backup = BackupFile.open(file, done -> checking.update(done, all, ""));
-        checking.end(all, all);
-        return backup;
+    /**
+     * The verified backup.
+     *
+     * @param temporary takes the folder of one that is no file yet
+     */
+    private BackupFile read(Optional<Config> config, OpenParts temporary) throws IOException {
+        if (source == null || !BackupInput.isFile(source)) {
+            return BackupInput.open(rebuild(config, temporary), err());
+        }
+        given().refuse(
+                        "is for scheduled backups, but " + source + " is no folder or URL",
+                        AT,
+                        ArchiveOptions.IDENTITY,
+                        ArchiveOptions.OF,
+                        ArchiveOptions.S3);
+        origin = source;
+        return BackupInput.isPipe(source)
+                ? BackupInput.open(
+                        source, temporary.add(new ScratchFolder(archive.scratch())).path(), err())
+                : BackupInput.open(Path.of(source), err());
     }
 
-    private void restoreApplication(DataFolders folders) throws IOException {
-        BackupFile backup = verified();
+    private Path rebuild(Optional<Config> config, OpenParts temporary) throws IOException {
+        if (point == null) {
+            throw new UsageException(
+                    source == null
+                            ? "name the backup's file, or a state of scheduled backups by " + AT
+                            : source
+                                    + " is a folder or URL, and not a backup; choose a state of its scheduled backups by "
+                                    + AT);
+        }
+        Path file =
+                temporary
+                        .add(new ScratchFolder(archive.scratch()))
+                        .path()
+                        .resolve("rebuilt.backup");
+        try (BackupStore store = archive.store(source, config);
+                StagedFile staged = new StagedFile(file);
+                OpenArchive open =
+                        archive.open(store.archive(archive.of(), groupInStore()), err())) {
+            origin = store.location();
+            open.save(point, staged);
+        }
+        return file;
+    }
+
+    /** The group to restore to is also the saved one, unless --of names that. */
+    private OptionalInt groupInStore() {
+        return archive.of().contains("/") ? OptionalInt.empty() : endpoints().group();
+    }
+
+    private void restoreApplication(DataFolders folders, BackupFile backup) throws IOException {
         BackupInfo info = backup.info();
         int group = endpoints().group().orElse(info.group());
         folders.restore(backup, group, setsAside);
         report(
-                ClusterBackupCommand.json(file, info)
+                ClusterBackupCommand.json(info)
+                        .put("file", origin)
                         .put("newGroup", group)
                         .put("directories", data.paths().stream().map(Path::toString).toList()),
                 () -> {
@@ -123,9 +198,13 @@ final class ClusterRestoreCommand extends ClusterCommand {
                 });
     }
 
-    private void restoreServer(Config given) throws IOException {
+    private void restoreServer(Config given, OpenParts temporary) throws IOException {
         List<NodeConfig> nodes = nodes(given);
-        BackupFile backup = ServerBackups.checked(verified());
+        if (point instanceof RestorePoint.Latest && nodes.size() < given.members().size()) {
+            err().println(
+                            "warning: the latest state may change; restore the other nodes --at the position that is printed below");
+        }
+        BackupFile backup = ServerBackups.checked(read(Optional.of(given), temporary));
         // Validate all nodes before the first one is written.
         List<Restoration> restorations =
                 UsageException.ifInvalid(
@@ -170,7 +249,8 @@ final class ClusterRestoreCommand extends ClusterCommand {
                             .put("directory", each.dataDirectory()));
         }
         NodeConfig first = nodes.get(0);
-        return ClusterBackupCommand.json(file, info)
+        return ClusterBackupCommand.json(info)
+                .put("file", origin)
                 .put("newCluster", first.cluster())
                 .put("newNode", first.self().value())
                 .put("directory", first.dataDirectory())

@@ -1,0 +1,101 @@
+package io.quorate.cli.backup;
+
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.archive.Identities;
+import io.quorate.backup.archive.SnapshotSurvey;
+import io.quorate.backup.restore.ArchiveReader;
+import io.quorate.backup.restore.StateRestore;
+import io.quorate.backup.restore.Verifier;
+import io.quorate.cli.command.UsageException;
+import io.quorate.runtime.backup.BackupWriter;
+import io.quorate.runtime.backup.RestorePoint;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** An archive that a command reads, with its keys, its progress line and its scratch folder. */
+public final class OpenArchive implements AutoCloseable {
+    /** Below the versions of every restored cluster, and above the positions of any. */
+    private static final long RESTORED_VERSION_MIN = 1L << 44;
+
+    private final ScratchFolder scratch;
+    private final ArchiveProgress progress;
+    private final ArchiveReader reader;
+
+    /**
+     * @param scratchParent as for {@link ScratchFolder}
+     */
+    public OpenArchive(
+            Archive archive, Identities keys, @Nullable Path scratchParent, PrintWriter err)
+            throws IOException {
+        this.scratch = new ScratchFolder(scratchParent);
+        this.progress = new ArchiveProgress(err);
+        this.reader = new ArchiveReader(archive, keys, scratch.path(), progress);
+    }
+
+    public ArchiveReader reader() {
+        return reader;
+    }
+
+    /** Writes the state at a point as a backup. */
+    public StateRestore.Result save(RestorePoint point, BackupWriter.Target file)
+            throws IOException {
+        if (point instanceof RestorePoint.Time time && time.last().isAfter(Instant.now())) {
+            throw new UsageException(
+                    point + " is in the future; check its time zone, or use --at latest");
+        }
+        StateRestore restore = new StateRestore(reader, point);
+        StateRestore.Result result;
+        if (restore.origin().isApplication()) {
+            result = restore.saveApplication(file);
+        } else {
+            RestorePoint translated = inPositions(point);
+            restore = translated.equals(point) ? restore : new StateRestore(reader, translated);
+            try (ScratchState state = new ScratchState(scratch.path())) {
+                result = restore.save(state.machine(), file);
+            }
+        }
+        if (result.isLatest() && point instanceof RestorePoint.Time) {
+            progress.onDamage(
+                    "the backups end at %s, before %s; any writes in between are lost"
+                            .formatted(Instant.ofEpochMilli(result.timeMillis()), point));
+        }
+        return result;
+    }
+
+    /**
+     * Clients and the audit log see versions, which in a restored cluster are far above all of its
+     * positions. Only its state says how far.
+     */
+    private RestorePoint inPositions(RestorePoint point) throws IOException {
+        if (!(point instanceof RestorePoint.Position position)
+                || position.last() < RESTORED_VERSION_MIN) {
+            return point;
+        }
+        try (ScratchFolder folder = new ScratchFolder(scratch.path());
+                ScratchState state = new ScratchState(folder.path())) {
+            new StateRestore(reader, RestorePoint.LATEST).into(state.machine());
+            return new RestorePoint.Position(position.last() - state.versionOffset());
+        }
+    }
+
+    /** See {@link Verifier#run}. Only the server's commands can be applied here. */
+    public Verifier.Report verify(Optional<RestorePoint> since) throws IOException {
+        if (SnapshotSurvey.of(reader.archive()).readable().stream()
+                .allMatch(index -> index.origin().isApplication())) {
+            return new Verifier(reader, Optional.empty()).run(since);
+        }
+        try (ScratchState state = new ScratchState(scratch.path())) {
+            return new Verifier(reader, Optional.of(state.machine())).run(since);
+        }
+    }
+
+    @Override
+    public void close() {
+        progress.close();
+        scratch.close();
+    }
+}

@@ -1,0 +1,96 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.archive.Identities;
+import io.quorate.cli.backup.BackupStore;
+import io.quorate.cli.backup.OpenArchive;
+import io.quorate.cli.command.UsageException;
+import io.quorate.server.config.BackupConfig;
+import io.quorate.server.config.Config;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options with which a command finds and decrypts scheduled backups. */
+final class ArchiveOptions {
+    static final String IDENTITY = "--identity";
+    static final String OF = "--of";
+    static final String S3 = "--s3";
+    static final String STORE_DESCRIPTION =
+            "The folder or URL of scheduled backups (default: that in --config).";
+
+    @Option(
+            names = IDENTITY,
+            paramLabel = "FILE",
+            description = "A file with the secret key that decrypts the backups. May be repeated.")
+    private List<Path> identities = new ArrayList<>();
+
+    @Option(
+            names = OF,
+            paramLabel = "CLUSTER[/ID]",
+            description =
+                    "Whose backups, if the store has several. The beginning of an ID is enough.")
+    private String of = "";
+
+    @Option(
+            names = S3,
+            paramLabel = "KEY=VALUE",
+            description =
+                    "Sets backup.s3_KEY, such as endpoint or region; see 'quorate config keys backup.s3'.")
+    private Map<String, String> s3 = new LinkedHashMap<>();
+
+    @Option(
+            names = "--scratch",
+            paramLabel = "DIR",
+            description =
+                    "Takes temporary files, of up to four times the state (default: the system's folder).")
+    private @Nullable Path scratch;
+
+    /**
+     * @param location null for that in the config
+     */
+    BackupStore store(@Nullable String location, Optional<Config> config) {
+        Map<String, String> values = config.map(Config::values).orElse(Map.of());
+        Map<String, String> settings = new HashMap<>(BackupConfig.given(values));
+        s3.forEach(
+                (key, value) ->
+                        settings.put("s3_" + key.replaceFirst("^(backup\\.)?s3_", ""), value));
+        return BackupStore.open(
+                Optional.ofNullable(location)
+                        .or(() -> BackupConfig.location(values))
+                        .orElseThrow(
+                                () ->
+                                        new UsageException(
+                                                "name the folder or URL of the backups, or a --config with backup.folder or backup.url")),
+                settings);
+    }
+
+    String of() {
+        return of;
+    }
+
+    boolean hasIdentity() {
+        return !identities.isEmpty();
+    }
+
+    @Nullable Path scratch() {
+        return scratch;
+    }
+
+    OpenArchive open(Archive archive, PrintWriter err) throws IOException {
+        if (identities.isEmpty()) {
+            throw new UsageException(
+                    "the backups are encrypted: name the file with their secret key by "
+                            + IDENTITY);
+        }
+        return new OpenArchive(archive, Identities.read(identities), scratch, err);
+    }
+}

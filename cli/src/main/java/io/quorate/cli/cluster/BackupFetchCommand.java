@@ -1,0 +1,79 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.admin.json.Json;
+import io.quorate.backup.restore.StateRestore;
+import io.quorate.cli.backup.BackupOutput;
+import io.quorate.cli.backup.BackupStore;
+import io.quorate.cli.backup.OpenArchive;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.RestorePoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate cluster backup fetch}. */
+@Command(
+        name = "fetch",
+        description = {
+            "Rebuilds one state from scheduled backups, and writes it as an unencrypted backup file.",
+            "'quorate cluster restore' takes that file on each machine, so only this one needs the secret key and the store."
+        },
+        footer = {
+            "  quorate cluster backup fetch s3://backups/shop before.backup --at 2027-01-31T14:05:09Z --identity backup.key",
+            "  quorate cluster backup fetch backups - --at latest --identity backup.key | gzip > last.backup.gz"
+        })
+final class BackupFetchCommand extends ArchiveCommand {
+    static final String AT_DESCRIPTION =
+            "The state to rebuild: a time, such as 2027-01-31T14:05:09Z, a position, or 'latest'. A time without an offset is this machine's.";
+
+    @Parameters(
+            index = "0",
+            paramLabel = "STORE",
+            description = "The folder or URL of scheduled backups.")
+    private String location = "";
+
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description = ClusterBackupCommand.FILE_DESCRIPTION)
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--at",
+            required = true,
+            paramLabel = "POINT",
+            converter = RestorePointConverter.class,
+            description = AT_DESCRIPTION)
+    private RestorePoint point = RestorePoint.LATEST;
+
+    @Override
+    public Integer call() throws IOException {
+        StateRestore.Result result;
+        try (BackupStore store = store(location);
+                BackupOutput output = new BackupOutput(file, out());
+                OpenArchive open = options.open(store.archive(options.of(), group()), err())) {
+            result = open.save(point, output);
+        }
+        BackupOrigin origin = result.snapshot().origin();
+        Json json =
+                new Json()
+                        .put("file", file)
+                        .put("cluster", origin.cluster())
+                        .put("position", result.position())
+                        .put("timeMillis", result.timeMillis())
+                        .put("application", origin.isApplication());
+        String text =
+                "saved cluster %s as of position %s, of %s, in %s"
+                        .formatted(
+                                origin.cluster(),
+                                result.position(),
+                                Instant.ofEpochMilli(result.timeMillis()),
+                                file);
+        (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json : text);
+        return ExitCode.DONE;
+    }
+}

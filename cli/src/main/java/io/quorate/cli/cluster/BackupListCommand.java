@@ -1,0 +1,207 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.admin.json.Json;
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.archive.ArchiveId;
+import io.quorate.backup.archive.LogName;
+import io.quorate.backup.archive.SnapshotIndex;
+import io.quorate.backup.archive.SnapshotSurvey;
+import io.quorate.backup.restore.RestorableRange;
+import io.quorate.cli.backup.BackupStore;
+import io.quorate.cli.backup.CommandListing;
+import io.quorate.cli.backup.OpenArchive;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.Table;
+import io.quorate.cli.command.Warning;
+import io.quorate.runtime.backup.RestorePoint;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate cluster backup list}. */
+@Command(
+        name = "list",
+        description = {
+            "Lists what scheduled backups can restore: ranges of time and positions, and snapshots.",
+            "With the secret key, it also lists the destructive commands, such as FLUSHALL, also those that were refused."
+                    + " To undo one, restore --at the position before it."
+        },
+        footer = {
+            "  quorate cluster backup list --config quorate.toml --identity backup.key",
+            "  quorate cluster backup list s3://backups/shop --json",
+            "  quorate cluster backup list backups --identity backup.key --commands --since 2027-01-31T14:05:00Z --until 2027-01-31T14:06:00Z"
+        })
+final class BackupListCommand extends ArchiveCommand {
+    @Parameters(
+            paramLabel = "STORE",
+            arity = "0..1",
+            description = ArchiveOptions.STORE_DESCRIPTION)
+    private @Nullable String location;
+
+    @Option(
+            names = "--commands",
+            description =
+                    "Lists every command, with its first bytes; for applications, whose commands Quorate cannot judge.")
+    private boolean listsAll;
+
+    @Option(
+            names = "--since",
+            paramLabel = "POINT",
+            converter = RestorePointConverter.class,
+            description = "Only commands after this time or position.")
+    private RestorePoint since = new RestorePoint.Position(0);
+
+    @Option(
+            names = "--until",
+            paramLabel = "POINT",
+            converter = RestorePointConverter.class,
+            description = "Only commands up to this time or position.")
+    private RestorePoint until = RestorePoint.LATEST;
+
+    /** What one archive holds. */
+    private record Contents(
+            ArchiveId id,
+            SnapshotSurvey survey,
+            List<RestorableRange> ranges,
+            Optional<List<CommandListing.Line>> commands) {}
+
+    @Override
+    public Integer call() throws IOException {
+        List<Contents> all = new ArrayList<>();
+        try (BackupStore store = store(location)) {
+            for (Archive archive : store.archives(options.of(), group())) {
+                SnapshotSurvey survey = SnapshotSurvey.of(archive);
+                all.add(
+                        new Contents(
+                                archive.id(),
+                                survey,
+                                RestorableRange.allIn(archive, survey),
+                                commandsIn(archive, survey)));
+            }
+        }
+        report(
+                new Json().put("backups", all.stream().map(BackupListCommand::json).toList()),
+                () -> all.forEach(this::print));
+        return ExitCode.DONE;
+    }
+
+    /** Empty if there may be some, but no key is given. */
+    private Optional<List<CommandListing.Line>> commandsIn(Archive archive, SnapshotSurvey survey)
+            throws IOException {
+        boolean isApplication =
+                survey.readable().stream().anyMatch(index -> index.origin().isApplication());
+        CommandListing listing = new CommandListing(since, until, listsAll, isApplication);
+        List<LogName> objects = listing.objectsIn(archive);
+        if (objects.isEmpty()) {
+            return Optional.of(List.of());
+        }
+        if (!options.hasIdentity() && !listsAll) {
+            return Optional.empty();
+        }
+        try (OpenArchive open = options.open(archive, err())) {
+            return Optional.of(listing.read(open.reader(), objects));
+        }
+    }
+
+    private void print(Contents contents) {
+        out().println(contents.id());
+        contents.ranges().forEach(range -> out().println(text(range)));
+        if (contents.ranges().isEmpty()) {
+            out().println("nothing can be restored: there is no complete snapshot");
+        }
+        contents.survey().damage().forEach(damage -> Warning.print(err(), damage));
+        out().println();
+        Table snapshots = new Table("SNAPSHOT", "POSITION", "NODE", "ENGINE", "BYTES");
+        for (SnapshotIndex index : contents.survey().complete()) {
+            snapshots.row(
+                    Instant.ofEpochMilli(index.name().timeMillis()),
+                    index.name().position(),
+                    index.name().node(),
+                    index.engine(),
+                    index.bytes());
+        }
+        snapshots.print(out());
+        out().println();
+        contents.commands()
+                .ifPresentOrElse(
+                        this::print,
+                        () -> out().println("it has destructive commands; --identity lists them"));
+    }
+
+    private void print(List<CommandListing.Line> lines) {
+        if (lines.isEmpty()) {
+            out().println(listsAll ? "no commands" : "no command is known to be destructive");
+            return;
+        }
+        Table table = new Table("TIME", "POSITION", "UNDO WITH", "COMMAND");
+        lines.forEach(
+                line ->
+                        table.row(
+                                Instant.ofEpochMilli(line.timeMillis()),
+                                line.position(),
+                                "--at " + (line.position() - 1),
+                                line.text()));
+        table.print(out(), "UNDO WITH");
+    }
+
+    static String text(RestorableRange range) {
+        return "restorable from %s (position %s) to %s (position %s)"
+                .formatted(
+                        Instant.ofEpochMilli(range.firstMillis()),
+                        range.firstPosition(),
+                        Instant.ofEpochMilli(range.lastMillis()),
+                        range.lastPosition());
+    }
+
+    static Json json(RestorableRange range) {
+        return new Json()
+                .put("firstPosition", range.firstPosition())
+                .put("firstTimeMillis", range.firstMillis())
+                .put("lastPosition", range.lastPosition())
+                .put("lastTimeMillis", range.lastMillis());
+    }
+
+    private static Json json(Contents contents) {
+        Json json =
+                new Json()
+                        .put("of", contents.id().toString())
+                        .put(
+                                "ranges",
+                                contents.ranges().stream().map(BackupListCommand::json).toList())
+                        .put(
+                                "snapshots",
+                                contents.survey().complete().stream()
+                                        .map(BackupListCommand::json)
+                                        .toList())
+                        .put("problems", contents.survey().damage());
+        contents.commands()
+                .ifPresent(
+                        lines ->
+                                json.put(
+                                        "commands",
+                                        lines.stream().map(BackupListCommand::json).toList()));
+        return json;
+    }
+
+    private static Json json(SnapshotIndex index) {
+        return new Json()
+                .put("position", index.name().position())
+                .put("timeMillis", index.name().timeMillis())
+                .put("node", index.name().node())
+                .put("engine", index.engine())
+                .put("bytes", index.bytes());
+    }
+
+    private static Json json(CommandListing.Line line) {
+        return new Json()
+                .put("position", line.position())
+                .put("timeMillis", line.timeMillis())
+                .put("command", line.text());
+    }
+}
