@@ -1,5 +1,5 @@
 /** Scheduled backups in S3: the object store for locations that begin with {@code s3://}. */
-module io.quorate.backup.s3 {
+module io.quorate.backup.s3store {
     requires io.quorate.api;
     requires io.quorate.backup;
     requires java.net.http;
