@@ -5,8 +5,6 @@ import io.quorate.admin.service.OutgoingStream;
 import io.quorate.admin.service.Transfers;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadMode;
-import io.quorate.kv.program.PinnedPrograms;
-import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.protocol.StateExport;
 import io.quorate.kv.state.HeldPrograms;
 import io.quorate.kv.state.VersionedStore;
@@ -16,7 +14,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Function;
 
 /** Sends a {@link StateExport} in chunks, straight from a pinned state. It needs no file. */
 record ExportSender(KvGroup group, VersionedStore store, StateExport export)
@@ -27,7 +24,7 @@ record ExportSender(KvGroup group, VersionedStore store, StateExport export)
         awaitAcknowledged();
         try (HeldPrograms state = pin()) {
             OutputStream out = stream.chunks(chunk -> chunk);
-            export.write(new WhileWanted(state, stream), out);
+            export.write(new GuardedPin(state, stream::isCancelled, group.node().disk()), out);
             out.flush();
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
@@ -51,26 +48,5 @@ record ExportSender(KvGroup group, VersionedStore store, StateExport export)
                         new ConsensusError.Invalid(
                                         "this node's kind of store cannot export its state: use 'quorate cluster backup'")
                                 ::asException);
-    }
-
-    /** Ends an export that is reading, and so would not notice that it is no longer wanted. */
-    private record WhileWanted(PinnedPrograms state, OutgoingStream<?> stream)
-            implements PinnedPrograms {
-
-        @Override
-        public <T> T read(String program, Function<ProgramContext, T> reader) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new ConsensusError.Closed().asException();
-            }
-            if (stream.isCancelled()) {
-                throw new UncheckedIOException(new IOException("the receiver has gone"));
-            }
-            return state.read(program, reader);
-        }
-
-        @Override
-        public long timeMillis() {
-            return state.timeMillis();
-        }
     }
 }
