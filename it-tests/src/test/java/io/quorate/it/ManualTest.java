@@ -118,7 +118,8 @@ class ManualTest {
                     assertUnderstood(commands, page.name(), span.group(1));
                 }
                 for (MatchResult option : OPTION.matcher(span.group(1)).results().toList()) {
-                    if (!OF_OTHERS.contains(option.group())) {
+                    if (!OF_OTHERS.contains(option.group())
+                            && !span.group(1).startsWith("redis-cli ")) {
                         assertThat(options).as(page.name()).containsPattern(whole(option.group()));
                     }
                 }

@@ -1,5 +1,6 @@
 package io.quorate.it;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -132,6 +133,30 @@ class RespClientsTest {
             transaction.incr("hits");
             assertThat(transaction.exec()).isNull();
             assertThat(jedis.get("hits")).isEqualTo("7");
+        }
+    }
+
+    @Test
+    void aFollowerSendsAnRdbFileWithTheLastWrite() throws IOException {
+        start("raft", 3);
+        nodes.sort(Comparator.comparing(node -> node.engineStatus().orElseThrow().leading()));
+        String value = "0123456789".repeat(90_000);
+        try (Jedis leader = jedis(2);
+                Socket follower = new Socket("localhost", port(0))) {
+            leader.set("last", value);
+            follower.setSoTimeout(TIMEOUT_MILLIS);
+            follower.getOutputStream()
+                    .write("replconf capa eof rdb-only 1\r\nsync\r\n".getBytes(ISO_8859_1));
+
+            String[] reply =
+                    new String(follower.getInputStream().readAllBytes(), ISO_8859_1)
+                            .split("\r\n", 3);
+
+            assertThat(reply[1]).matches("\\$EOF:.{40}");
+            assertThat(reply[2])
+                    .startsWith("REDIS0010")
+                    .contains(value)
+                    .endsWith(reply[1].substring(5));
         }
     }
 

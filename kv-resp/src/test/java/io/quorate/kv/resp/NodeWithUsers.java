@@ -1,5 +1,6 @@
 package io.quorate.kv.resp;
 
+import com.google.protobuf.ByteString;
 import io.quorate.admin.v1.Policy;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
@@ -9,7 +10,10 @@ import io.quorate.kv.ProgramCall;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.StateExport;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.AuditEvent;
 import io.quorate.kv.protocol.access.AuditLog;
@@ -34,6 +38,7 @@ final class NodeWithUsers extends FakeNode
         implements AccessControl.Source, AccessControl, AuditLog, RequestMeter.Source {
 
     final List<String> audited = new ArrayList<>();
+    final List<FakeExport> exports = new ArrayList<>();
     final RequestMeter meter =
             new RequestMeter(
                     "resp",
@@ -76,6 +81,13 @@ final class NodeWithUsers extends FakeNode
         Bytes sendAsLarge = Bytes.wrap(new byte[] {4, 0, 0, 0, 0});
         return super.queryLocally(call, pool)
                 .thenApply(reply -> reply.size() > localReplyBytesMax ? sendAsLarge : reply);
+    }
+
+    @Override
+    public KvStream export(StateExport export, KvSink<ByteString> sink) {
+        FakeExport started = new FakeExport(this, export, sink);
+        exports.add(started);
+        return started;
     }
 
     @Override

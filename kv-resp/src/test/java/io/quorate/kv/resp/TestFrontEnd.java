@@ -127,6 +127,11 @@ public final class TestFrontEnd {
 
         /** The replies since the last call, with spaces for line ends. */
         public String replies() {
+            return bytes().replace("\r\n", " ").strip();
+        }
+
+        /** What has arrived since the last call, one character for each byte. */
+        String bytes() {
             channel.flush();
             // A blocking command passes between both event loops, also for each pipelined one.
             do {
@@ -140,7 +145,7 @@ public final class TestFrontEnd {
                 text.append(sent.toString(ISO_8859_1));
                 sent.release();
             }
-            return text.toString().replace("\r\n", " ").strip();
+            return text.toString();
         }
 
         public void close() {

@@ -130,6 +130,11 @@ public final class Privileges {
         return mayWrite;
     }
 
+    /** Whether the user may read every key of every database. */
+    public boolean mayReadAll() {
+        return permit == null || (permit.readable().isAll() && permit.hasAllDatabases());
+    }
+
     /** Whether the user may write every key of every database. */
     public boolean mayWriteAll() {
         return mayWrite

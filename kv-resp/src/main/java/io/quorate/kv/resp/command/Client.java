@@ -72,6 +72,7 @@ public final class Client {
 
     private Privileges ofLastCheck = Privileges.NONE;
     private Habit habit = Habit.NONE;
+    private SyncCommands.Options syncOptions = SyncCommands.Options.NONE;
     private @Nullable CompletableFuture<?> awaited;
     private boolean quitting;
 
@@ -285,6 +286,14 @@ public final class Client {
 
     Habit habit() {
         return habit;
+    }
+
+    SyncCommands.Options syncOptions() {
+        return syncOptions;
+    }
+
+    void syncOptions(SyncCommands.Options options) {
+        syncOptions = options;
     }
 
     Dispatcher dispatcher() {

@@ -30,6 +30,11 @@ record ClientAudit(AuditLog log, Requester who) {
                 new AuditEvent(AuditEvent.Kind.ADMIN, command, target, AuditEvent.Outcome.DONE));
     }
 
+    /** Records a copy of all keys, once it has begun or has failed to. */
+    void onCopy(AuditEvent.Outcome outcome) {
+        log.record(who, new AuditEvent(AuditEvent.Kind.ADMIN, "sync", "all databases", outcome));
+    }
+
     void onReport(String command, UnitReport report) {
         report.denials().forEach(denial -> onDenial(denial, IN_SCRIPT));
         for (UnitReport.Loss loss : report.losses()) {

@@ -82,6 +82,7 @@ final class Commands {
                         ConfigCommands.all(),
                         AclCommands.all(),
                         SlowLogCommands.all(),
+                        SyncCommands.all(),
                         PubSubCommands.all(),
                         ClusterCommands.all(),
                         SentinelCommands.all(),

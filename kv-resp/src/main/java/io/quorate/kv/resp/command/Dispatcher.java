@@ -92,7 +92,7 @@ final class Dispatcher {
         }
         return switch (command.name()) {
             case "subscribe", "psubscribe", "ssubscribe" -> !client.subscriber().hasBegun();
-            case "watch" -> true;
+            case "watch", "sync" -> true;
             case "config|set" ->
                     server.node().servingState() == ServingState.ELECTING
                             || server.node().servingState().isServing();

@@ -39,7 +39,9 @@ record Invalidations(Client client) implements Tracker.Recipient {
                 .eventLoop()
                 .execute(
                         () -> {
-                            if (target.isResp3() || target.isSubscribed()) {
+                            // A connection that quits may be in the middle of an RDB file.
+                            if (!target.isQuitting()
+                                    && (target.isResp3() || target.isSubscribed())) {
                                 target.subscriber().send(encode(messages, target.isResp3()));
                             }
                         });

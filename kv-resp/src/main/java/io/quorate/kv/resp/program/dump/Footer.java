@@ -15,7 +15,7 @@ public final class Footer {
     public static final int BYTES = Short.BYTES + Long.BYTES;
 
     /** The RDB version that Redis 7.0 writes. */
-    private static final short VERSION = 10;
+    static final short VERSION = 10;
 
     /** The newest RDB version that is known to encode values in the same way. */
     private static final int VERSION_MAX = 12;
@@ -56,7 +56,7 @@ public final class Footer {
                 && footer.getLong() == checksum(0, payload.slice(0, payload.size() - Long.BYTES));
     }
 
-    private static long checksum(long before, Bytes bytes) {
+    static long checksum(long before, Bytes bytes) {
         long crc = before;
         for (int i = 0; i < bytes.size(); i++) {
             crc = REMAINDERS[(int) (crc ^ bytes.get(i)) & 0xff] ^ (crc >>> Byte.SIZE);

@@ -111,14 +111,23 @@ public final class Hash {
 
     /** Visits the fields with their values, until the visitor returns false. */
     public void forEach(BiPredicate<Bytes, Bytes> visitor) {
+        forEachFrom(0, visitor);
+    }
+
+    /** As {@link #forEach}, without the first {@code skipped} fields. */
+    public void forEachFrom(long skipped, BiPredicate<Bytes, Bytes> visitor) {
         if (!isCompact()) {
-            tree.forEach((key, cell) -> visitor.test(Entry.keyIn(key), valueIn(cell)));
+            tree.forEach(
+                    skipped,
+                    tree.size(),
+                    false,
+                    (key, cell) -> visitor.test(Entry.keyIn(key), valueIn(cell)));
             return;
         }
         List<Tree.Cell> cells = new ArrayList<>();
         tree.forEach(1, tree.size(), false, (key, cell) -> cells.add(new Tree.Cell(key, cell)));
         cells.sort(Comparator.comparingInt(cell -> sequenceIn(cell.value())));
-        for (Tree.Cell cell : cells) {
+        for (Tree.Cell cell : cells.subList((int) skipped, cells.size())) {
             if (!visitor.test(Entry.keyIn(cell.key()), valueIn(cell.value()))) {
                 return;
             }

@@ -49,6 +49,11 @@ public final class ElementList {
         forEach(End.LEFT, size(), visitor);
     }
 
+    /** As {@link #forEach(Predicate)}, without the first {@code skipped} elements. */
+    public void forEachFrom(long skipped, Predicate<Bytes> visitor) {
+        tree.forEach(skipped, size(), false, (key, value) -> visitor.test(value));
+    }
+
     /**
      * Visits at most {@code count} elements, starting at one end, until the visitor returns false.
      */

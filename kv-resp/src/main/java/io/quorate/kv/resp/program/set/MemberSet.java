@@ -83,6 +83,14 @@ public final class MemberSet {
         }
     }
 
+    /**
+     * Visits the members in their stored order, without the first {@code skipped}, until the
+     * visitor returns false.
+     */
+    public void forEachFrom(long skipped, Predicate<Bytes> visitor) {
+        tree.forEach(skipped, size(), false, (key, value) -> visitor.test(Entry.keyIn(key)));
+    }
+
     void scan(ScanPage page) {
         sortedIntegers()
                 .ifPresentOrElse(

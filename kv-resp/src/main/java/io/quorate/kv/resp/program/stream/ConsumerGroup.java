@@ -122,6 +122,15 @@ final class ConsumerGroup {
         return consumers.all().size();
     }
 
+    Bytes consumerNameAt(long index) {
+        return consumers.keyOfRank(index);
+    }
+
+    /** When an existing consumer was last seen. */
+    long seenMillis(Bytes consumer) {
+        return Objects.requireNonNull(consumers.get(consumer)).getLong(0);
+    }
+
     boolean hasConsumer(Bytes consumer) {
         return consumers.get(consumer) != null;
     }

@@ -25,6 +25,10 @@ record Section(Tree tree, Bytes prefix) {
             return new Range(from, from + Math.min(count, size()));
         }
 
+        Range skip(long count) {
+            return new Range(from + count, to);
+        }
+
         Range last(long count) {
             return new Range(to - Math.min(count, size()), to);
         }
@@ -88,6 +92,12 @@ record Section(Tree tree, Bytes prefix) {
                 range.to(),
                 false,
                 (key, value) -> visitor.cell(key.slice(prefix.size(), key.size()), value));
+    }
+
+    /** The key of the cell that has {@code rank} cells of this section before it. */
+    Bytes keyOfRank(long rank) {
+        Bytes key = tree.at(tree.rank(prefix) + rank).key();
+        return key.slice(prefix.size(), key.size());
     }
 
     /** The id at the end of the key at this tree index. */

@@ -162,6 +162,10 @@ final class StoredStream {
         return groups.all().size();
     }
 
+    Bytes groupNameAt(long index) {
+        return groups.keyOfRank(index);
+    }
+
     /** The consumer group with a name; null if there is none. */
     @Nullable ConsumerGroup group(Bytes name) {
         Bytes stored = groups.get(name);
