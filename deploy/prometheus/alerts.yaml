@@ -27,11 +27,15 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} was started again more than twice within an hour"
           runbook: docs/RUNBOOKS.md#quoratenoderestarts
+      # A second site may watch only its learners, which hear from a leader elsewhere.
       - alert: QuorateNoLeader
         expr: |
           max by (cluster) (
             quorate_leading * on (job, instance) group_left (cluster) quorate_node_info
-          ) == 0
+          ) == 0 unless on (cluster) (
+            (quorate_learner_lag_seconds < 5)
+              * on (job, instance) group_left (cluster) quorate_node_info
+          )
         for: 30s
         labels:
           severity: critical
@@ -78,6 +82,14 @@ groups:
         annotations:
           summary: "node {{ $labels.peer }} of {{ $labels.cluster }} is more than 10,000 positions behind"
           runbook: docs/RUNBOOKS.md#quoratepeerlags
+      - alert: QuorateLearnerLags
+        expr: quorate_learner_lag_seconds > 30 or quorate_learner_lag_positions > 10000
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the learner {{ $labels.instance }} is cut off, or more than 30 s or 10,000 positions behind"
+          runbook: docs/RUNBOOKS.md#quoratelearnerlags
       - alert: QuorateApplyLags
         expr: quorate_decided_position - quorate_applied_position > 10000
         for: 2m

@@ -53,7 +53,12 @@ final class Metrics implements AutoCloseable {
     private StatusReply status;
     private KvStatistics statistics;
 
-    Metrics(PrometheusMeterRegistry registry, NodeView view, EngineValues engine, Meters meters) {
+    Metrics(
+            PrometheusMeterRegistry registry,
+            NodeView view,
+            EngineValues engine,
+            Meters meters,
+            LearnerLag lag) {
         this.requests = new RequestMetrics(meters);
         this.registry = registry;
         this.view = view;
@@ -71,6 +76,20 @@ final class Metrics implements AutoCloseable {
             gauge(own.name(), own.description(), Tags.empty(), own.value()::getAsLong);
         }
         bindClocks();
+        bindLag(lag);
+    }
+
+    private void bindLag(LearnerLag lag) {
+        gauge(
+                "learner.lag.seconds",
+                "The time since this learner last had all that the leader had decided, or has started; NaN for a voter.",
+                Tags.empty(),
+                lag::seconds);
+        gauge(
+                "learner.lag.positions",
+                "Positions that the leader has reported as decided, and this learner has not applied; NaN for a voter.",
+                Tags.empty(),
+                lag::positions);
     }
 
     private void bindClocks() {

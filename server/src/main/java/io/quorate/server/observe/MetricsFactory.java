@@ -25,7 +25,8 @@ final class MetricsFactory {
             NodeView view,
             ConsensusEngine engine,
             Optional<Transport> transport,
-            Meters meters) {
-        return new Metrics(registry, view, new EngineValues(engine, transport), meters);
+            Meters meters,
+            LearnerLag lag) {
+        return new Metrics(registry, view, new EngineValues(engine, transport), meters, lag);
     }
 }

@@ -67,6 +67,8 @@ public final class PeerDirectory {
     private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
     private final List<BiConsumer<NodeId, Long>> clockListeners = new CopyOnWriteArrayList<>();
 
+    private final List<BiConsumer<NodeId, NodeInfo>> reportListeners = new CopyOnWriteArrayList<>();
+
     private final AtomicLong usersRevision = new AtomicLong();
     private volatile Runnable onNewConnection = () -> {};
 
@@ -267,6 +269,11 @@ public final class PeerDirectory {
         clockListeners.add(listener);
     }
 
+    /** Adds a callback that receives each report of a peer, on the scheduler. */
+    public void onReport(BiConsumer<NodeId, NodeInfo> listener) {
+        reportListeners.add(listener);
+    }
+
     /**
      * Records the fields that a peer has reported in {@code info}. Fields that it lacks keep their
      * earlier values.
@@ -301,6 +308,7 @@ public final class PeerDirectory {
         if (info.hasClockMillis()) {
             clockListeners.forEach(listener -> listener.accept(peer, info.getClockMillis()));
         }
+        reportListeners.forEach(listener -> listener.accept(peer, info));
         if (!info.getBuild().isEmpty()
                 && !info.getBuild().equals(builds.put(peer, info.getBuild()))) {
             LOG.info("node {} sees that node {} runs version {}", self, peer, info.getBuild());

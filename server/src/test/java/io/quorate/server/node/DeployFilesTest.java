@@ -1,20 +1,24 @@
 package io.quorate.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.server.JsonText;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -111,6 +115,23 @@ class DeployFilesTest {
                             .body();
             assertThat(metricsIn(output)).containsAll(named);
         }
+    }
+
+    @Test
+    void alertsFireAsTheirTestsSay() throws Exception {
+        Optional<Path> promtool =
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .map(folder -> Path.of(folder, "promtool"))
+                        .filter(Files::isExecutable)
+                        .findFirst();
+        assumeTrue(promtool.isPresent(), "promtool is not installed");
+        Process process =
+                new ProcessBuilder(promtool.get().toString(), "test", "rules", "alerts-test.yaml")
+                        .directory(DEPLOY.resolve("prometheus").toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     /** The lines of tables alone: prose speaks of prefixes. */
