@@ -13,10 +13,14 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where credentials come from. One server on loopback stands for all of a cloud's services. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CredentialsTest {
     private static final String ROLE =
             """
@@ -59,7 +63,9 @@ class CredentialsTest {
         return s3.requests.get(s3.requests.size() - 1).headers().getFirst(name);
     }
 
+    /** Runs first, since the SDK would ask for the region only once in a process. */
     @Test
+    @Order(1)
     void byDefaultTheCloudIsNotAsked() throws IOException {
         assertThatThrownBy(() -> write(Map.of(), Map.of()))
                 .hasMessageStartingWith("cannot write s3://bucket/p/a: there is no secret key");

@@ -71,15 +71,16 @@ class S3StoreTest extends ObjectStoreContract {
 
     @Test
     void listingsAndDeletionsGoPastAThousandKeys() throws IOException {
-        List<String> all = IntStream.range(1000, 2010).mapToObj(i -> "a/" + i).toList();
+        List<String> all =
+                IntStream.range(1000, 2010).mapToObj(i -> "a/" + i / 300 + "/" + i).toList();
         for (String name : all) {
             store.put(name, new byte[0]);
         }
         assertThat(names("a/", "")).isEqualTo(all);
-        assertThat(names("a/", "a/1004")).isEqualTo(all.subList(5, all.size()));
+        assertThat(names("a/", all.get(4))).isEqualTo(all.subList(5, all.size()));
 
         store.delete(all.subList(1, all.size()));
-        assertThat(names("a/", "")).containsExactly("a/1000");
+        assertThat(names("a/", "")).containsExactly(all.get(0));
     }
 
     @Test
