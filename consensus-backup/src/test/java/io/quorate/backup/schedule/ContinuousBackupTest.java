@@ -1,0 +1,276 @@
+package io.quorate.backup.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.backup.archive.ArchiveId;
+import io.quorate.backup.archive.LogName;
+import io.quorate.backup.archive.SnapshotName;
+import io.quorate.runtime.backup.RestorePoint;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ContinuousBackupTest extends BackupRig {
+
+    @Test
+    void theLogFollowsWithinASecondAndNothingIsStoredInTheClear() throws IOException {
+        Cluster cluster = cluster();
+        cluster.write("secret in the snapshot");
+        cluster.pass(1);
+        cluster.write("secret in the log");
+        cluster.pass(1);
+
+        cluster.assertRestores(RestorePoint.LATEST);
+        assertThat(store.objects.values())
+                .noneMatch(
+                        bytes -> new String(bytes, StandardCharsets.ISO_8859_1).contains("secret"));
+        assertThat(cluster.node(1).backup.status().age()).isZero();
+    }
+
+    @Test
+    void followersUploadNothingWhileTheLeaderDoes() throws IOException {
+        Cluster cluster = cluster();
+        cluster.run(100);
+
+        assertThat(store.namesWith("/log/")).hasSize(100);
+        assertThat(store.namesWith("/snapshots/")).hasSize(1);
+        assertThat(cluster.nodes)
+                .allSatisfy(
+                        node ->
+                                assertThat(node.backup.status().age())
+                                        .isLessThan(Duration.ofSeconds(7)));
+    }
+
+    @Test
+    void aNodeThatWasDownDuringAnOutageUploadsItsCommandsWithTheirTrueTimes() throws IOException {
+        Cluster cluster = cluster();
+        cluster.run(5);
+        store.isAway = true;
+        cluster.node(1).kill();
+        cluster.elect(2);
+        cluster.run(30);
+        Instant during = Instant.ofEpochMilli(cluster.nowMillis);
+        cluster.run(30);
+        assertThat(cluster.node(2).backup.status().age()).isGreaterThan(Duration.ofSeconds(59));
+        assertThat(cluster.node(2).backup.concerns())
+                .singleElement()
+                .asString()
+                .contains("the store is away");
+
+        cluster.node(1).start(3);
+        cluster.elect(1);
+        store.isAway = false;
+        cluster.pass(7);
+
+        cluster.assertRestores(new RestorePoint.Time(during));
+        assertThat(cluster.ranges()).hasSize(1);
+        cluster.pass(10);
+        assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.backup.concerns()).isEmpty());
+    }
+
+    @Test
+    void aFollowerSuppliesWhatTheLeaderHasSkippedByASnapshot() throws IOException {
+        Cluster cluster = cluster();
+        cluster.run(5);
+        store.isAway = true;
+        cluster.node(3).lags = true;
+        cluster.run(10);
+        cluster.node(3).installSnapshot();
+        cluster.elect(3);
+        store.isAway = false;
+        cluster.run(40);
+
+        assertThat(cluster.ranges()).hasSize(1);
+        assertThat(store.namesWith("/snapshots/")).hasSize(1);
+        cluster.assertRestores(RestorePoint.LATEST);
+    }
+
+    @Test
+    void aLongOutageStaysWithinTheSpoolAndEndsInAGapThatASnapshotCloses() throws IOException {
+        Cluster cluster = cluster("spool_bytes_max", "1MiB");
+        cluster.run(3);
+        store.isFull = true;
+        for (int i = 0; i < 30; i++) {
+            cluster.write("x".repeat(50_000));
+            cluster.pass(1);
+        }
+        try (Stream<Path> files = Files.list(cluster.node(1).spool())) {
+            assertThat(files.mapToLong(file -> file.toFile().length()).sum())
+                    .isBetween(1L << 19, 1L << 20);
+        }
+
+        store.isFull = false;
+        cluster.run(5);
+        assertThat(cluster.node(1).backup.status().position()).isEqualTo(3);
+        assertThat(cluster.node(1).backup.status().age()).isGreaterThan(Duration.ofSeconds(30));
+        assertThatThrownBy(() -> cluster.restore(RestorePoint.LATEST))
+                .hasMessageContaining("--at 3");
+
+        cluster.run(30);
+        assertThat(cluster.ranges()).hasSize(2);
+        cluster.assertRestores(RestorePoint.LATEST);
+        cluster.assertRestores(new RestorePoint.Position(3));
+        assertThatThrownBy(() -> cluster.restore(new RestorePoint.Position(30)))
+                .hasMessageContaining("commands are missing");
+        assertThat(cluster.verify().problems()).isEmpty();
+    }
+
+    @Test
+    void theSpoolGivesWayOnALowDiskAndAFailingOneStopsNoCommand() throws IOException {
+        Cluster cluster = cluster();
+        store.isAway = true;
+        cluster.run(3);
+        cluster.spareBytes = 0;
+        cluster.run(2);
+        assertThat(cluster.node(1).spool()).isEmptyDirectory();
+
+        cluster.spareBytes = Long.MAX_VALUE;
+        Files.delete(cluster.node(1).spool());
+        Files.createFile(cluster.node(1).spool());
+        store.isAway = false;
+        cluster.run(20);
+        cluster.pass(11);
+
+        assertThat(cluster.node(1).state.commands).hasSize(25);
+        cluster.assertRestores(RestorePoint.LATEST);
+    }
+
+    @Test
+    void theNodeOfTheLastSnapshotTakesTheNextAndUploadsOnlyChangedFiles() throws IOException {
+        Cluster cluster = cluster("interval", "60s");
+        for (int i = 0; i < 200; i++) {
+            cluster.write("x".repeat(1_000));
+        }
+        cluster.pass(2);
+        cluster.elect(2);
+        long before = store.putBytes;
+        cluster.run(70);
+
+        assertThat(cluster.archive().snapshots())
+                .extracting(SnapshotName::node)
+                .containsExactly(1, 1);
+        assertThat(store.putBytes - before).isLessThan(50_000);
+
+        cluster.node(1).kill();
+        cluster.run(70);
+        assertThat(cluster.archive().snapshots())
+                .extracting(SnapshotName::node)
+                .containsExactly(1, 1, 2);
+        assertThat(cluster.verify().digestsCompared()).isEqualTo(3);
+    }
+
+    @Test
+    void twoClustersOfOneNameShareAStore() throws IOException {
+        Cluster one = cluster("interval", "5s", "keep", "10s");
+        Cluster other =
+                new Cluster(folder, store, "other", Map.of("interval", "5s", "keep", "10s"));
+        other.write("only here");
+        for (int i = 0; i < 30; i++) {
+            one.run(1);
+            other.run(1);
+        }
+
+        one.assertRestores(RestorePoint.LATEST);
+        other.assertRestores(RestorePoint.LATEST);
+        assertThat(ArchiveId.allIn(store)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 50})
+    void aCopyOfTheClusterNoticesTheOriginalAndUploadsNothing(int ownCommands) throws IOException {
+        Cluster original = cluster("interval", "20s");
+        original.run(5);
+        Cluster copy = cluster("interval", "20s");
+        copy.log.addAll(original.log);
+        original.run(5);
+        Set<String> before = Set.copyOf(store.objects.keySet());
+
+        copy.nowMillis = original.nowMillis + 60_000;
+        for (int i = 0; i < ownCommands; i++) {
+            copy.write("of the copy");
+        }
+        copy.pass(100);
+
+        assertThat(store.objects.keySet()).isEqualTo(before);
+        assertThat(copy.node(1).backup.concerns())
+                .singleElement()
+                .asString()
+                .contains("another command at position 6");
+        original.run(30);
+        original.assertRestores(RestorePoint.LATEST);
+    }
+
+    @Test
+    void aStateThatWasPutBackBesideItsNewerSpoolIsNoticed() throws IOException {
+        Cluster cluster = cluster();
+        cluster.run(10);
+        List<String> saved = cluster.commandsUntil(RestorePoint.LATEST);
+        cluster.nodes.forEach(Cluster.Node::kill);
+        cluster.log.subList(5, 10).clear();
+        cluster.nodes.forEach(node -> node.start(5));
+        cluster.pass(10);
+        cluster.run(20);
+
+        assertThat(cluster.restore(RestorePoint.LATEST)).isEqualTo(saved);
+        assertThat(cluster.node(1).backup.status().problem())
+                .get()
+                .asString()
+                .contains("earlier state");
+    }
+
+    @Test
+    void theSpoolOfAnotherStorageIsDiscarded() throws IOException {
+        Cluster cluster = cluster();
+        store.isAway = true;
+        cluster.run(5);
+        cluster.nodes.forEach(Cluster.Node::kill);
+        cluster.log.clear();
+        cluster.node(1).storage = "second";
+        cluster.node(1).start(0);
+        store.isAway = false;
+        cluster.pass(5);
+
+        assertThat(store.objects).isEmpty();
+    }
+
+    @Test
+    void anEmptiedStoreGetsANewSnapshotAndAnIdleGroupIsNeverLate() throws IOException {
+        Cluster cluster = cluster();
+        cluster.run(3);
+        store.objects.clear();
+        cluster.pass(1_000);
+
+        cluster.assertRestores(RestorePoint.LATEST);
+        assertThat(cluster.nodes)
+                .allSatisfy(node -> assertThat(node.backup.status().age()).isZero());
+        assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.backup.concerns()).isEmpty());
+    }
+
+    @Test
+    void onlyObjectsWithDestructiveCommandsAreMarked() throws IOException {
+        Cluster cluster = cluster();
+        cluster.run(3);
+        long flush = cluster.write("flush").position();
+        cluster.pass(1);
+        cluster.run(3);
+
+        List<LogName> names = new ArrayList<>();
+        cluster.archive().listLog(0, names::add);
+        assertThat(names)
+                .filteredOn(LogName::isDestructive)
+                .extracting(LogName::last)
+                .containsExactly(flush);
+    }
+}
