@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Assumptions;
 
 /**
  * A SeaweedFS process with one bucket. It listens on loopback alone, and calls nobody. The program
- * is the one that the variable {@code QUORATE_WEED} names, or else {@code weed} on the path.
+ * is the one that the variable {@code SEAWEEDFS} names, or else {@code weed} on the path.
  */
 public final class S3Server implements AutoCloseable {
     public static final String BUCKET = "backups";
@@ -73,7 +73,7 @@ public final class S3Server implements AutoCloseable {
     }
 
     private static Optional<String> program() {
-        return Optional.ofNullable(System.getenv("QUORATE_WEED"))
+        return Optional.ofNullable(System.getenv("SEAWEEDFS"))
                 .filter(named -> !named.isEmpty())
                 .or(
                         () ->
