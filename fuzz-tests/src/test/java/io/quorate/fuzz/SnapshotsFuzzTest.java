@@ -1,6 +1,7 @@
 package io.quorate.fuzz;
 
 import io.quorate.api.ArchiveParser;
+import io.quorate.backup.archive.ObjectParsers;
 import io.quorate.kv.KvParsers;
 import io.quorate.kv.state.StateParsers;
 import io.quorate.runtime.backup.BackupParsers;
@@ -14,17 +15,20 @@ class SnapshotsFuzzTest extends CombinedTarget {
 
     SnapshotsFuzzTest() {
         super(
-                Map.of(
-                        'f', SnapshotFileParser.files(),
-                        's', SessionParsers.snapshots(),
-                        'k', KvParsers.snapshots(),
-                        'r', StateParsers.restoredRows(),
-                        'h', StateParsers.historyRecords(),
-                        'p', StateParsers.historyPacks(),
-                        'm', StateParsers.metadata(),
-                        'b', BackupParsers.files(),
-                        'c', BackupParsers.statesWithCommands(),
-                        'a', ArchiveParser.archives()));
+                Map.ofEntries(
+                        Map.entry('f', SnapshotFileParser.files()),
+                        Map.entry('s', SessionParsers.snapshots()),
+                        Map.entry('k', KvParsers.snapshots()),
+                        Map.entry('r', StateParsers.restoredRows()),
+                        Map.entry('h', StateParsers.historyRecords()),
+                        Map.entry('p', StateParsers.historyPacks()),
+                        Map.entry('m', StateParsers.metadata()),
+                        Map.entry('b', BackupParsers.files()),
+                        Map.entry('c', BackupParsers.statesWithCommands()),
+                        Map.entry('a', ArchiveParser.archives()),
+                        Map.entry('i', ObjectParsers.indexes()),
+                        Map.entry('l', ObjectParsers.logObjects()),
+                        Map.entry('n', ObjectParsers.names())));
     }
 
     @Override

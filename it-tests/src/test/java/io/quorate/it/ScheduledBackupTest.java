@@ -3,8 +3,24 @@ package io.quorate.it;
 import static io.quorate.it.BackupTest.cluster;
 import static io.quorate.it.BackupTest.done;
 import static io.quorate.it.NodeCluster.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
+import io.quorate.backup.archive.Identities;
 import io.quorate.testing.s3.S3Server;
+import io.quorate.testkit.transport.TransportRig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The scheduled backups of applications, and their restores. */
 class ScheduledBackupTest {
@@ -20,20 +36,36 @@ class ScheduledBackupTest {
     }
 
     private static Map<String, String> settings(String kind, Object location) {
-        return new HashMap<>(Map.of(kind, location.toString(), "recipients", KEY.recipient(), "log_interval", "20ms"));
+        return new HashMap<>(
+                Map.of(
+                        kind,
+                        location.toString(),
+                        "recipients",
+                        KEY.recipient(),
+                        "log_interval",
+                        "20ms"));
     }
 
     private static void awaitBackup(Replica replica) {
         TransportRig.await(
                 "the backups to catch up",
-                () -> replica.admin().backupStatus().filter(status -> status.position() > 0 && status.age().isZero()).isPresent());
+                () ->
+                        replica.admin()
+                                .backupStatus()
+                                .filter(status -> status.position() > 0 && status.age().isZero())
+                                .isPresent());
     }
 
     @Test
     void aGroupGoesBackToTheMomentBeforeAMistakeAcrossChanges() throws Exception {
         Path store = directory.resolve("backups");
         Instant before;
-        try (ReplicaGroup group = new ReplicaGroup(directory.resolve("old"), "raft", "inmemory", builder -> builder.backups(settings("folder", store)))) {
+        try (ReplicaGroup group =
+                new ReplicaGroup(
+                        directory.resolve("old"),
+                        "raft",
+                        "inmemory",
+                        builder -> builder.backups(settings("folder", store)))) {
             group.start(1, 2, 3);
             join(group.at(1).submit("order-1", "a"));
             awaitBackup(group.replica(1));
@@ -46,16 +78,27 @@ class ScheduledBackupTest {
             join(group.replica(other).admin().remove(NodeId.of(leader)));
             before = Instant.now();
             // A command's time may be older than its submission by some milliseconds.
-            TransportRig.await("the next second", () -> Instant.now().isAfter(before.plusSeconds(1)));
+            TransportRig.await(
+                    "the next second", () -> Instant.now().isAfter(before.plusSeconds(1)));
             join(group.at(other).submit("mistake"));
         }
 
-        assertThat(cluster("backup", "list", store, "--identity", key, "--commands").out()).contains("mistake");
+        assertThat(cluster("backup", "list", store, "--identity", key, "--commands").out())
+                .contains("mistake");
         done("backup", "verify", store, "--identity", key);
-        try (ReplicaGroup group = new ReplicaGroup(directory.resolve("new"), "raft", "inmemory", any -> any)) {
+        try (ReplicaGroup group =
+                new ReplicaGroup(directory.resolve("new"), "raft", "inmemory", any -> any)) {
             // One command for each folder, as on three machines.
             for (int id = 1; id <= 3; id++) {
-                done("restore", store, "--at", before, "--identity", key, "--data", group.folder(id));
+                done(
+                        "restore",
+                        store,
+                        "--at",
+                        before,
+                        "--identity",
+                        key,
+                        "--data",
+                        group.folder(id));
             }
             group.start(1, 2, 3);
             assertThat(join(group.at(2).submit("order-1", "a"))).isEqualTo("1");
@@ -66,7 +109,12 @@ class ScheduledBackupTest {
     @Test
     void eachGroupOfANodeHasItsOwnBackupsAlsoOneThatIsAddedAgain() throws IOException {
         Path store = directory.resolve("backups");
-        try (NodeCluster nodes = new NodeCluster(directory.resolve("old"), 1, "inmemory", builder -> builder.backups(settings("folder", store)))) {
+        try (NodeCluster nodes =
+                new NodeCluster(
+                        directory.resolve("old"),
+                        1,
+                        "inmemory",
+                        builder -> builder.backups(settings("folder", store)))) {
             for (int group : new int[] {7, 8, 8}) {
                 if (nodes.node(1).hasHosted(group)) {
                     nodes.node(1).remove(group);
@@ -78,8 +126,11 @@ class ScheduledBackupTest {
             join(nodes.submit(1, 7, "last"));
         }
 
-        try (NodeCluster nodes = new NodeCluster(directory.resolve("new"), 1, "inmemory", any -> any)) {
-            Object[] restore = {"restore", store, "--at", "latest", "--identity", key, "--data", nodes.folder(1)};
+        try (NodeCluster nodes =
+                new NodeCluster(directory.resolve("new"), 1, "inmemory", any -> any)) {
+            Object[] restore = {
+                "restore", store, "--at", "latest", "--identity", key, "--data", nodes.folder(1)
+            };
             assertThat(cluster(restore, "--group", 8).err()).contains("choose by --of");
             done(restore, "--group", 7);
             nodes.add(7, "paxos", 1);
@@ -93,7 +144,12 @@ class ScheduledBackupTest {
         try (S3Server s3 = S3Server.start(directory.resolve("s3"))) {
             Map<String, String> settings = settings("url", url);
             s3.settings().forEach((name, value) -> settings.put("s3_" + name, value));
-            try (ReplicaGroup group = new ReplicaGroup(directory.resolve("old"), "raft", "inmemory", builder -> builder.backups(settings))) {
+            try (ReplicaGroup group =
+                    new ReplicaGroup(
+                            directory.resolve("old"),
+                            "raft",
+                            "inmemory",
+                            builder -> builder.backups(settings))) {
                 group.start(1, 2, 3);
                 join(group.at(1).submit("a"));
                 awaitBackup(group.replica(1));
@@ -103,14 +159,29 @@ class ScheduledBackupTest {
                 Replica other = group.replica(leader % 3 + 1);
                 group.stop(leader);
                 join(other.read(() -> true));
-                TransportRig.await("a concern", () -> other.concerns().stream().anyMatch(concern -> concern.kind().equals("backup")));
+                TransportRig.await(
+                        "a concern",
+                        () ->
+                                other.concerns().stream()
+                                        .anyMatch(concern -> concern.kind().equals("backup")));
                 s3.restart();
                 awaitBackup(other);
             }
 
-            Object[] options = s3.settings().entrySet().stream().map(setting -> "--s3=" + setting).toArray();
-            try (ReplicaGroup group = new ReplicaGroup(directory.resolve("new"), "paxos", "inmemory", any -> any)) {
-                done("restore", url, options, "--at", "latest", "--identity", key, "--data", group.folder(1));
+            Object[] options =
+                    s3.settings().entrySet().stream().map(setting -> "--s3=" + setting).toArray();
+            try (ReplicaGroup group =
+                    new ReplicaGroup(directory.resolve("new"), "paxos", "inmemory", any -> any)) {
+                done(
+                        "restore",
+                        url,
+                        options,
+                        "--at",
+                        "latest",
+                        "--identity",
+                        key,
+                        "--data",
+                        group.folder(1));
                 group.startListing(1, group.members().subList(0, 1));
                 assertThat(group.commandsAt(1)).containsExactly("a", "b");
             }
@@ -118,11 +189,30 @@ class ScheduledBackupTest {
     }
 
     @Test
+    void theBackupsOfTheFirstFormatStillGiveTheirState() {
+        Path samples = Path.of("src/test/resources/scheduled-backups").toAbsolutePath();
+        Object[] store = {
+            samples.resolve("0.4.0"), "--identity", samples.resolve("sample-identity.txt")
+        };
+
+        assertThat(cluster("backup", "verify", store).out())
+                .contains(
+                        "compared 3 digests",
+                        "ac7185aadb08b76bb2887d1ecd05f5a794ff15ee833ddd45b5f7b6af7e2427ff",
+                        "intact");
+        assertThat(cluster("backup", "list", store).out()).contains("--at 16", "FLUSHALL");
+    }
+
+    @Test
     void wrongSettingsTouchNoFile() {
         Path folder = directory.resolve("node");
         assertThatThrownBy(
                         () ->
-                                Replica.builder(NodeId.of(1), Member.voters("only:1"), folder, new ReplicaGroup.Journal())
+                                Replica.builder(
+                                                NodeId.of(1),
+                                                Member.voters("only:1"),
+                                                folder,
+                                                new ReplicaGroup.Journal())
                                         .engine("raft")
                                         .transport("inmemory")
                                         .backups(Map.of("folder", "backups"))

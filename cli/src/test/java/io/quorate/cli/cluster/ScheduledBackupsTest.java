@@ -1,10 +1,37 @@
 package io.quorate.cli.cluster;
 
-import static io.quorate.cli.Cli.succeeded;
+import static io.quorate.cli.cluster.FolderCluster.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.NodeId;
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.archive.ArchiveId;
+import io.quorate.backup.archive.SnapshotIndex;
+import io.quorate.backup.archive.SnapshotSurvey;
+import io.quorate.backup.store.FolderStore;
 import io.quorate.cli.Cli;
-import io.quorate.server.node.Node;
 import io.quorate.server.config.Config;
+import io.quorate.server.config.ConfigReader;
+import io.quorate.server.config.NodeConfigs;
+import io.quorate.server.node.Node;
+import io.quorate.server.node.TestNodes;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The server's scheduled backups in a folder, and the commands that read them. */
 class ScheduledBackupsTest {
@@ -34,7 +61,8 @@ class ScheduledBackupsTest {
     }
 
     private static long put(String endpoints, String name) {
-        return ((Number) kv(endpoints, "put", name, "value", "--json").json().get("version")).longValue();
+        return ((Number) kv(endpoints, "put", name, "value", "--json").json().get("version"))
+                .longValue();
     }
 
     private static Cli run(Stream<String> first, String... rest) {
@@ -60,7 +88,12 @@ class ScheduledBackupsTest {
 
     private void awaitSnapshot(String cluster, long position) {
         TestNodes.await(
-                () -> snapshots().stream().anyMatch(index -> index.origin().cluster().name().equals(cluster) && index.name().position() >= position));
+                () ->
+                        snapshots().stream()
+                                .anyMatch(
+                                        index ->
+                                                index.origin().cluster().name().equals(cluster)
+                                                        && index.name().position() >= position));
     }
 
     private Path standalone(String name) throws IOException {
@@ -84,7 +117,18 @@ class ScheduledBackupsTest {
 
     private Cli restore(Path config, Object at, String... options) {
         return run(
-                Stream.of("cluster", "restore", store, "--at", at.toString(), "--identity", key, "--config", config.toString(), "--node", "1"),
+                Stream.of(
+                        "cluster",
+                        "restore",
+                        store,
+                        "--at",
+                        at.toString(),
+                        "--identity",
+                        key,
+                        "--config",
+                        config.toString(),
+                        "--node",
+                        "1"),
                 options);
     }
 
@@ -101,7 +145,14 @@ class ScheduledBackupsTest {
     void aClusterGoesBackAcrossChangesOfLeaderAndEngine() throws IOException {
         long second;
         Instant beforeMistake;
-        String[] overrides = Stream.concat(sets.stream(), Stream.of("consensus.storage=wal", "storage.wal.segment_bytes=1MiB", "kv.digest_interval=4")).toArray(String[]::new);
+        String[] overrides =
+                Stream.concat(
+                                sets.stream(),
+                                Stream.of(
+                                        "consensus.storage=wal",
+                                        "storage.wal.segment_bytes=1MiB",
+                                        "kv.digest_interval=4"))
+                        .toArray(String[]::new);
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft", overrides)) {
             awaitSnapshot("quorate", put(cluster.endpoints(), "first"));
             succeeded(cluster.cluster("switch-engine", "paxos"));
@@ -111,22 +162,30 @@ class ScheduledBackupsTest {
             TestNodes.await(() -> cluster.leader() > 0);
             put(cluster.endpoints(), "third");
             beforeMistake = Instant.now();
-            kv(cluster.endpoints(), "cf", "create", "orders");
-            kv(cluster.endpoints(), "cf", "drop", "orders", "--yes");
+            kv(cluster.endpoints(), "create-cf", "orders");
+            kv(cluster.endpoints(), "drop-cf", "orders");
             awaitSnapshot("quorate", put(cluster.endpoints(), "after"));
         }
 
         assertThat(snapshots()).extracting(SnapshotIndex::format).contains("rocksdb");
         assertThat(keysAt(second)).contains("first", "second").doesNotContain("third");
         assertThat(keysAt(beforeMistake)).contains("third").doesNotContain("after");
-        assertThat(succeeded(backup("list")).out()).contains("drop column family 'orders'").containsOnlyOnce("restorable from");
-        assertThat(succeeded(Cli.run("cluster", "backup", "list", store)).out()).contains("--identity lists them");
-        assertThat(succeeded(backup("verify", "--json")).json()).containsEntry("intact", true).containsKey("digest");
+        assertThat(succeeded(backup("list")).out())
+                .contains("drop column family 'orders'")
+                .containsOnlyOnce("restorable from");
+        assertThat(succeeded(Cli.run("cluster", "backup", "list", store)).out())
+                .contains("--identity lists them");
+        assertThat(succeeded(backup("verify", "--json")).json())
+                .containsEntry("intact", true)
+                .containsKey("digest");
 
         SnapshotIndex oldest = snapshots().get(0);
         Path part;
         try (Stream<Path> files = Files.walk(Path.of(store))) {
-            part = files.filter(file -> file.endsWith(oldest.parts().get(0).path())).findFirst().orElseThrow();
+            part =
+                    files.filter(file -> file.endsWith(oldest.parts().get(0).path()))
+                            .findFirst()
+                            .orElseThrow();
         }
         Files.write(part, new byte[(int) Files.size(part)]);
         Cli damaged = backup("verify");
@@ -156,7 +215,9 @@ class ScheduledBackupsTest {
         Cli ambiguous = restore(standalone("third"), "latest");
         assertThat(ambiguous.exit()).isEqualTo(2);
         assertThat(ambiguous.err()).contains("choose by --of", "old/", "young/");
-        assertThat(keysAt(version, "--of", "young")).contains("just before the stop", "second").doesNotContain("third");
+        assertThat(keysAt(version, "--of", "young"))
+                .contains("just before the stop", "second")
+                .doesNotContain("third");
     }
 
     @Test
@@ -175,7 +236,15 @@ class ScheduledBackupsTest {
             System.setIn(new ByteArrayInputStream(piped.toByteArray(), 0, piped.size() - 1));
             assertThat(Cli.run("cluster", "backup", "verify", "-").exit()).isEqualTo(1);
             System.setIn(new ByteArrayInputStream(piped.toByteArray()));
-            succeeded(Cli.run("cluster", "restore", "-", "--config", config.toString(), "--node", "1"));
+            succeeded(
+                    Cli.run(
+                            "cluster",
+                            "restore",
+                            "-",
+                            "--config",
+                            config.toString(),
+                            "--node",
+                            "1"));
         } finally {
             System.setOut(out);
             System.setIn(in);
@@ -190,7 +259,10 @@ class ScheduledBackupsTest {
     void aConfigWithoutAKeyIsRefusedAndAKeyIsNeverOverwritten() throws IOException {
         Config config = new ConfigReader().read(standalone("old"), Map.of(), sets.subList(0, 1));
 
-        assertThat(config.mistakes()).singleElement().asString().contains("backup.recipients", "keygen");
+        assertThat(config.mistakes())
+                .singleElement()
+                .asString()
+                .contains("backup.recipients", "keygen");
         assertThat(Cli.run("cluster", "backup", "keygen", key).err()).contains("exists already");
     }
 }

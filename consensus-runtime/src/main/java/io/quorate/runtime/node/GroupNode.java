@@ -15,7 +15,6 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
-import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
@@ -86,11 +85,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         new NodeBudget(plan.nodeLimits().requestBytesMax()),
                         new GroupChanges(),
                         control,
-                        plan.backups()
-                                .map(
-                                        given ->
-                                                BackupSchedulerProvider.open(
-                                                        plan.self().id(), plan.folder(), given)));
+                        SharedParts.backupsOf(plan));
         this.settings = new GroupSettings(environment.engines(), plan.engineSettings());
         this.loop =
                 new NodeLoop(
@@ -226,12 +221,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         GroupRestore.adopt(number, state, settings, node);
         HostedGroup group =
                 new HostedGroup(
-                        node.catalog().get(number),
-                        state,
-                        settings,
-                        node,
-                        () -> gate.status().id(),
-                        this::onClosed);
+                        node.catalog().get(number), state, settings, node, gate, this::onClosed);
         group.start();
         HostedGroup earlier = open.put(number, group);
         Invariant.check(earlier == null, "group %d is open twice", number);

@@ -12,6 +12,7 @@ import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
+import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.session.ReplicaSessions;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +58,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
             StateMachine state,
             GroupSettings settings,
             SharedParts node,
-            Supplier<Optional<String>> nodeHistory,
+            HistoryGate gate,
             Consumer<HostedGroup> onClosed) {
         this.number = stored.group();
         this.founding = stored.founding();
@@ -84,6 +84,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         settings.of(founding),
                         node.environment().random().getAsLong(),
                         Optional.of(host));
+        // It also stands for the history of a node that has never met a peer.
+        String incarnation = storage.incarnation().toString();
         this.group =
                 GroupBuilder.of(context, founding.engine(), settings.engines())
                         .sessions(node.plan().submitLimits())
@@ -91,8 +93,11 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         .backups(node.plan().folder())
                         .scheduledBackups(
                                 node.backups(),
-                                () -> withLineage(storage.incarnation().toString()),
-                                () -> nodeHistory.get().map(this::withLineage))
+                                () -> withLineage(incarnation),
+                                () ->
+                                        Optional.of(
+                                                withLineage(
+                                                        gate.status().id().orElse(incarnation))))
                         .clock(node.environment().wallMillis())
                         .build();
         this.sessions = group.sessions().orElseThrow();

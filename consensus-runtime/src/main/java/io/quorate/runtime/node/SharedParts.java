@@ -7,6 +7,7 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.backup.BackupScheduler;
+import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.storage.SharedStorage;
@@ -29,6 +30,11 @@ record SharedParts(
         GroupChanges changes,
         Lanes control,
         Optional<BackupScheduler> backups) {
+
+    static Optional<BackupScheduler> backupsOf(ReplicaRuntime.NodePlan plan) {
+        return plan.backups()
+                .map(given -> BackupSchedulerProvider.open(plan.self().id(), plan.folder(), given));
+    }
 
     NodeId self() {
         return plan.self().id();
