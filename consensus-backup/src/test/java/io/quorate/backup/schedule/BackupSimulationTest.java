@@ -116,7 +116,8 @@ class BackupSimulationTest extends BackupRig {
                             + (long)
                                     (random.nextDouble()
                                             * (range.lastMillis() - range.firstMillis()));
-            assertExactIfACommandFollows(range, new RestorePoint.Time(Instant.ofEpochMilli(millis)));
+            assertExactIfACommandFollows(
+                    range, new RestorePoint.Time(Instant.ofEpochMilli(millis)));
         }
         assertThat(cluster.damage).isEmpty();
         assertThat(cluster.nodes)
@@ -128,7 +129,7 @@ class BackupSimulationTest extends BackupRig {
     }
 
     /** Only a later command shows that a time is complete. */
- private void assertExactIfACommandFollows(RestorableRange range, RestorePoint point)
+    private void assertExactIfACommandFollows(RestorableRange range, RestorePoint point)
             throws IOException {
         if (cluster.commandsUntil(point).size()
                 < cluster.commandsUntil(new RestorePoint.Position(range.lastPosition())).size()) {

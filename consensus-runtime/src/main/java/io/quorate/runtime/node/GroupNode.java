@@ -148,7 +148,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                     UnfinishedCalls.requireNone(node.storage().storage(), group);
                     StoredReplica stored = node.catalog().contents().get(group);
                     if (stored == null) {
-                        requireKnownAddresses(members);
+                        node.peers().requireKnownAddresses(members);
                         if (state.lastApplied() != 0) {
                             throw invalid(
                                     "group "
@@ -191,25 +191,6 @@ public final class GroupNode implements ReplicaRuntime.Node {
                     node.catalog().awaitDurable();
                     return start(group, state);
                 });
-    }
-
-    private void requireKnownAddresses(List<Member> members) {
-        for (Member member : members) {
-            Optional<String> known =
-                    node.peers()
-                            .addressOf(member.id())
-                            .filter(address -> !address.equals(member.address()));
-            if (known.isPresent()) {
-                throw invalid(
-                        "node "
-                                + member.id()
-                                + " is at "
-                                + known.get()
-                                + ", not at "
-                                + member.address()
-                                + "; an ID names the same node in all groups");
-            }
-        }
     }
 
     @Override
@@ -276,7 +257,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 new Member(self.id(), self.address(), self.clientAddress(), Member.Role.LEARNER);
         StoredReplica replica = node.catalog().contents().get(group);
         requireUsable(group);
-        requireKnownAddresses(members);
+        node.peers().requireKnownAddresses(members);
         CompletableFuture<NodeMessage.Granted> granted =
                 loop.askLeader(
                         withPresent(group, members),
@@ -327,7 +308,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                             + group
                             + " is not open on this node; call this on one of its members");
         }
-        requireKnownAddresses(change.members());
+        node.peers().requireKnownAddresses(change.members());
 
         CompletableFuture<NodeMessage.Granted> granted =
                 loop.askLeader(

@@ -1,5 +1,6 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
@@ -43,6 +44,20 @@ final class PeerNodes {
 
     NodeId self() {
         return self;
+    }
+
+    /** Refuses members that this node knows at other addresses. */
+    void requireKnownAddresses(List<Member> members) {
+        for (Member member : members) {
+            Optional<String> known =
+                    addressOf(member.id()).filter(address -> !address.equals(member.address()));
+            if (known.isPresent()) {
+                throw new ConsensusError.Invalid(
+                                "node %s is at %s, not at %s; an ID names the same node in all groups"
+                                        .formatted(member.id(), known.get(), member.address()))
+                        .asException();
+            }
+        }
     }
 
     /**
