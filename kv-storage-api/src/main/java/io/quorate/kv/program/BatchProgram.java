@@ -2,6 +2,7 @@ package io.quorate.kv.program;
 
 import io.quorate.api.Bytes;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 
@@ -45,6 +46,18 @@ public interface BatchProgram extends KvProgram {
      */
     default List<String> destructiveRequests(List<Bytes> arguments) {
         return List.of();
+    }
+
+    /** The start of a key in printable ASCII, for a line of {@link #destructiveRequests}. */
+    static String quote(Bytes key) {
+        int shown = Math.min(key.size(), 64);
+        StringBuilder text = new StringBuilder("'");
+        for (byte each : key.slice(0, shown).toByteArray()) {
+            boolean isPlain = each >= ' ' && each <= '~' && each != '\'' && each != '\\';
+            text.append(
+                    isPlain ? Character.toString(each) : "\\x" + HexFormat.of().toHexDigits(each));
+        }
+        return text + (shown < key.size() ? "...'" : "'");
     }
 
     /** The largest reply of a query. It changes no state, so versions need not agree on it. */

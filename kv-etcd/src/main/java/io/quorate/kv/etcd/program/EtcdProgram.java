@@ -168,6 +168,13 @@ public final class EtcdProgram implements BatchProgram {
     }
 
     @Override
+    public List<String> destructiveRequests(List<Bytes> arguments) {
+        return arguments.size() == 2 && arguments.get(0).equals(WRITE)
+                ? DestructiveRequests.in(Request.decodeAll(arguments.get(1)))
+                : List.of();
+    }
+
+    @Override
     public void wake(ProgramContext context) {
         new Run(context, Allowance.ofCall(scale), version).wake();
     }
