@@ -96,8 +96,8 @@ class EtcdJsonTest {
                 .isEqualTo(403);
         assertThat(json.post("/v3/kv/nothing", "{}").status()).isEqualTo(404);
         assertThat(json.send("GET /v3/kv/range", "").answer().status()).isEqualTo(405);
-        assertThat(json.post("/v3/maintenance/snapshot", "").body())
-                .contains("\"grpc_code\":12", "quorate cluster backup");
+        assertThat(json.post("/v3/maintenance/transfer-leadership", "").body())
+                .contains("\"code\":12", "quorate cluster transfer-leader");
         assertThat(
                         json.post(
                                         "/v3/kv/put",

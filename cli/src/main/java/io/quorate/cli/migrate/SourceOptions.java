@@ -18,7 +18,8 @@ final class SourceOptions {
             names = "--from",
             required = true,
             paramLabel = "ADDRESS",
-            description = "The server to copy, as HOST:PORT or a URL.")
+            description =
+                    "The server to copy, as HOST:PORT or a URL; for etcd, also a snapshot file.")
     private String address = "";
 
     @Option(

@@ -6,14 +6,12 @@ import io.quorate.kv.ProgramCall;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.StoreContents;
 import io.quorate.kv.etcd.store.StoreImport;
-import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.migration.MigrationException;
 import io.quorate.kv.migration.MigrationProvider;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.MigrationTarget;
 import io.quorate.kv.migration.UnfinishedCopy;
-import io.quorate.kv.protocol.KvTls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /**
- * Fills an empty cluster with a {@link Copy} of the source etcd cluster. If the source fails or the
+ * Fills an empty cluster with a {@link Copy} of a {@link Source}. If the source fails or the
  * cluster refuses the copy, whatever was copied is discarded.
  */
 final class Migration {
@@ -34,11 +32,11 @@ final class Migration {
     private static final String FAILED = "FAILED";
 
     private final MigrationSource options;
-    private final SourceClient source;
+    private final Source source;
     private final MigrationTarget target;
     private boolean hasCleared;
 
-    Migration(MigrationSource options, SourceClient source, MigrationTarget target) {
+    Migration(MigrationSource options, Source source, MigrationTarget target) {
         this.options = options;
         this.source = source;
         this.target = target;
@@ -72,7 +70,7 @@ final class Migration {
 
     /** Checks both sides, and empties the cluster if that was asked for. */
     private void prepare() throws InterruptedException {
-        if (Copy.present(source).getCount() == 0
+        if (source.present().keys() == 0
                 && !options.flags().contains(MigrationProvider.ALLOW_EMPTY)) {
             throw failure(
                     "the source has no keys: check --from, or add "
@@ -89,13 +87,11 @@ final class Migration {
                             + EtcdMigrationProvider.REPLACE
                             + " deletes them first");
         }
-        if (options.hasCredentials()) {
+        if (source.isProtected()) {
             target.onProtectedSource();
         }
-        target.addUsers(
-                new SourceRights(source, options.tls().flatMap(KvTls::certificate).isPresent())
-                        .read());
-        target.begin(UnfinishedCopy.of("etcd", "the copy of etcd at " + options.address()));
+        target.addUsers(source.users());
+        target.begin(UnfinishedCopy.of("etcd", "the copy of " + source.name()));
         if (!isEmpty) {
             hasCleared = true;
             contents.deleteAll();
@@ -109,7 +105,7 @@ final class Migration {
     private boolean isTheCluster(StoreContents contents) throws InterruptedException {
         long lease = contents.grantLease();
         try {
-            return source.timesToLive(List.of(lease)).get(0).getGrantedTTL() > 0;
+            return source.hasLease(lease);
         } finally {
             contents.revoke(List.of(lease));
         }
@@ -120,14 +116,14 @@ final class Migration {
      * meanwhile.
      */
     private Optional<MigrationResult> copyPresent() throws InterruptedException {
-        RangeResponse present = Copy.present(source);
-        long revision = present.getHeader().getRevision();
+        Source.State present = source.present();
+        long revision = present.revision();
         StoreImport store = StoreImport.begin(this::call);
-        Copy copy = new Copy(source, store, target, present);
+        Copy copy = new Copy(store, target, present.keys());
         long newest;
         try {
-            copy.run();
-            newest = Copy.present(source).getHeader().getRevision();
+            source.addTo(copy, present);
+            newest = source.present().revision();
         } catch (SourceException | EtcdException | InterruptedException e) {
             store.abort();
             if (e instanceof SourceException failed && failed.isCompacted()) {

@@ -3,7 +3,7 @@ package io.quorate.kv.etcd.migrate;
 import io.grpc.Status;
 import java.util.Objects;
 
-/** A call to the etcd cluster that is the source of a migration has failed. */
+/** The {@link Source} of a migration cannot be read. */
 final class SourceException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -13,6 +13,12 @@ final class SourceException extends RuntimeException {
     SourceException(String address, Status status) {
         super("etcd at %s: %s".formatted(address, reason(status)));
         this.code = status.getCode();
+    }
+
+    /** Creates the failure of a file. */
+    SourceException(String message) {
+        super(message);
+        this.code = Status.Code.DATA_LOSS;
     }
 
     private static String reason(Status status) {

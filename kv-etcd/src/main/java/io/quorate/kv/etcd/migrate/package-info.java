@@ -1,4 +1,4 @@
-/** Copies a running etcd into a cluster: {@code quorate migrate etcd}. */
+/** Copies an etcd or its snapshot into a cluster: {@code quorate migrate etcd}. */
 @NullMarked
 package io.quorate.kv.etcd.migrate;
 

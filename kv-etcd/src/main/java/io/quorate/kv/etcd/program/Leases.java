@@ -149,6 +149,10 @@ final class Leases {
     }
 
     private long deadlineOf(LeaseTable.Lease lease) {
+        return deadlineOf(lease, head);
+    }
+
+    static long deadlineOf(LeaseTable.Lease lease, Head head) {
         long graceEndMillis =
                 Math.min(head.graceEndMillis, head.recoveredMillis + lease.seconds() * 1_000);
         return Math.max(lease.deadlineMillis(), graceEndMillis);

@@ -20,6 +20,7 @@ import io.quorate.kv.etcd.v3.LeaseLeasesRequest;
 import io.quorate.kv.etcd.v3.LeaseRevokeRequest;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveRequest;
 import io.quorate.kv.etcd.v3.LockRequest;
+import io.quorate.kv.etcd.v3.NotOffered;
 import io.quorate.kv.etcd.v3.ProclaimRequest;
 import io.quorate.kv.etcd.v3.PutRequest;
 import io.quorate.kv.etcd.v3.RangeRequest;
@@ -74,6 +75,8 @@ public final class EtcdServices {
         addLocks(table, new Locks(store));
         addElections(table, new Elections(store));
         new NodeMethods(node, store, version, tls).addTo(table);
+        table.add("Maintenance/Snapshot", NotOffered.getDefaultInstance(), "maintenance/snapshot")
+                .waits((call, guard) -> new SnapshotCall(call, guard, longCalls, node));
         new AuthMethods(store, access).addTo(table);
         UnofferedMethods.addTo(table);
         this.methods = table.methods();

@@ -22,7 +22,7 @@ final class UnofferedMethods {
         add("Cluster/MemberRemove", "cluster/member/remove", "use 'quorate cluster remove'");
         add("Cluster/MemberUpdate", "cluster/member/update", "use 'quorate cluster move'");
         add("Cluster/MemberPromote", "cluster/member/promote", "use 'quorate cluster promote'");
-        add("Maintenance/Snapshot", "maintenance/snapshot", "use 'quorate cluster backup'");
+
         add(
                 "Maintenance/MoveLeader",
                 "maintenance/transfer-leadership",

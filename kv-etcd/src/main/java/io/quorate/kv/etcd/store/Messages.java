@@ -7,7 +7,7 @@ import io.quorate.kv.etcd.program.Entry;
 import io.quorate.kv.etcd.v3.KeyValue;
 
 /** Converts between protobuf messages and the program's types. */
-final class Messages {
+public final class Messages {
 
     private Messages() {}
 
@@ -19,7 +19,7 @@ final class Messages {
         return UnsafeByteOperations.unsafeWrap(bytes.toByteArray());
     }
 
-    static KeyValue.Builder keyValue(Entry entry) {
+    public static KeyValue.Builder keyValue(Entry entry) {
         return KeyValue.newBuilder()
                 .setKey(proto(entry.key()))
                 .setCreateRevision(entry.createRevision())

@@ -70,6 +70,7 @@ class MethodRightsTest {
             Defragment write
             Hash read
             HashKV read
+            Snapshot admin
             Authenticate anyone name:'a'
             AuthStatus anyone
             AuthEnable admin

@@ -1,5 +1,6 @@
 package io.quorate.kv.etcd.store;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.quorate.api.Bytes;
@@ -14,11 +15,19 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.StateExport;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.meter.RequestMeter;
+import io.quorate.kv.state.HeldPrograms;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.testkit.kv.ProgramDriver;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +51,9 @@ final class ServedNode implements KvNode, AccessControl.Source, RequestMeter.Sou
                     new Spool(() -> Path.of("unused"), 0, node, () -> {}),
                     "3.5.24",
                     false);
+
+    /** Runs when an export has pinned its state. */
+    Runnable afterPin = () -> {};
 
     /** The tenants {@code a} and {@code b} own the keys {@code a/} and {@code b/}. */
     ServedNode() {
@@ -140,6 +152,35 @@ final class ServedNode implements KvNode, AccessControl.Source, RequestMeter.Sou
             hasEnded = true;
             error = failure.getMessage();
         }
+    }
+
+    /** Exports at once, with a part for each write. */
+    @Override
+    public KvStream export(StateExport export, KvSink<ByteString> sink) {
+        OutputStream parts =
+                new OutputStream() {
+                    @Override
+                    public void write(int one) {
+                        write(new byte[] {(byte) one}, 0, 1);
+                    }
+
+                    @Override
+                    public void write(byte[] bytes, int offset, int length) {
+                        sink.send(ByteString.copyFrom(bytes, offset, length));
+                    }
+                };
+        long nowMillis = ProgramDriver.START_MILLIS + node.nanoTime() / 1_000_000;
+        try (HeldPrograms state =
+                node.driver.store().programs().pin(limits(), nowMillis).orElseThrow()) {
+            afterPin.run();
+            export.write(state, parts);
+            sink.end();
+        } catch (KvFailure e) {
+            sink.fail(e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return KvStream.NOTHING;
     }
 
     @Override
