@@ -1,4 +1,4 @@
-# Checks the alerts of a second site that watches only its learner:
+# Checks the alerts of a second site that watches only its learner, and those of backups:
 #   promtool test rules alerts-test.yaml
 rule_files:
   - alerts.yaml
@@ -55,3 +55,91 @@ tests:
     alert_rule_test:
       - { eval_time: 2m, alertname: QuorateLearnerLags }
       - { eval_time: 2m, alertname: QuorateNoLeader, exp_alerts: *leaderless }
+
+  - name: backups that are idle, slow by their settings, or not set up are quiet
+    interval: 5m
+    input_series:
+      - series: quorate_node_info{job="quorate", instance="db1:9400", cluster="c"}
+        values: 1x4
+      - series: quorate_backup_age_seconds{job="quorate", instance="db1:9400"}
+        values: 0x4
+      - series: quorate_backup_log_interval_seconds{job="quorate", instance="db1:9400"}
+        values: 1x4
+      - series: quorate_backup_snapshot_age_seconds{job="quorate", instance="db1:9400"}
+        values: NaN NaN NaN NaN NaN
+      - series: quorate_backup_interval_seconds{job="quorate", instance="db1:9400"}
+        values: 21600x4
+      - series: quorate_node_info{job="quorate", instance="db2:9400", cluster="c"}
+        values: 1x4
+      - series: quorate_backup_age_seconds{job="quorate", instance="db2:9400"}
+        values: 3600x4
+      - series: quorate_backup_log_interval_seconds{job="quorate", instance="db2:9400"}
+        values: 3600x4
+      - series: quorate_backup_snapshot_age_seconds{job="quorate", instance="db2:9400"}
+        values: 604800x4
+      - series: quorate_backup_interval_seconds{job="quorate", instance="db2:9400"}
+        values: 604800x4
+      - series: quorate_node_info{job="quorate", instance="db3:9400", cluster="c"}
+        values: 1x4
+      - series: quorate_backup_age_seconds{job="quorate", instance="db3:9400"}
+        values: NaN NaN NaN NaN NaN
+      - series: quorate_backup_log_interval_seconds{job="quorate", instance="db3:9400"}
+        values: NaN NaN NaN NaN NaN
+    alert_rule_test:
+      - { eval_time: 20m, alertname: QuorateBackupBehind }
+      - { eval_time: 20m, alertname: QuorateBackupSnapshotOld }
+
+  - name: a store that has never worked, beside a node that is cut off
+    interval: 1m
+    input_series:
+      - series: quorate_node_info{job="quorate", instance="db1:9400", cluster="c"}
+        values: 1x15
+      - series: quorate_backup_age_seconds{job="quorate", instance="db1:9400"}
+        values: 0+60x15
+      - series: quorate_backup_log_interval_seconds{job="quorate", instance="db1:9400"}
+        values: 1x15
+      - series: quorate_concerns{job="quorate", instance="db1:9400", kind="backup"}
+        values: 0 1x14
+      - series: quorate_node_info{job="quorate", instance="db2:9400", cluster="c"}
+        values: 1x15
+      - series: quorate_backup_age_seconds{job="quorate", instance="db2:9400"}
+        values: 0x15
+      - series: quorate_backup_log_interval_seconds{job="quorate", instance="db2:9400"}
+        values: 1x15
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: QuorateBackupFails
+        exp_alerts:
+          - exp_labels: { severity: warning, job: quorate, instance: "db1:9400", kind: backup }
+            exp_annotations:
+              summary: "the scheduled backups of db1:9400 fail, or are overdue"
+              remedy: "'quorate status' names the cause"
+              runbook: docs/RUNBOOKS.md#quoratebackupfails
+      - { eval_time: 2m, alertname: QuorateNeedsAttention }
+      - { eval_time: 10m, alertname: QuorateBackupBehind }
+      - eval_time: 12m
+        alertname: QuorateBackupBehind
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: c }
+            exp_annotations:
+              summary: "the backups of c lack the writes of the last 12m 0s"
+              runbook: docs/RUNBOOKS.md#quoratebackupbehind
+
+  - name: two snapshots are missed
+    interval: 1m
+    input_series:
+      - series: quorate_node_info{job="quorate", instance="db1:9400", cluster="c"}
+        values: 1x150
+      - series: quorate_backup_snapshot_age_seconds{job="quorate", instance="db1:9400"}
+        values: 0+60x150
+      - series: quorate_backup_interval_seconds{job="quorate", instance="db1:9400"}
+        values: 3600x150
+    alert_rule_test:
+      - { eval_time: 2h, alertname: QuorateBackupSnapshotOld }
+      - eval_time: 2h20m
+        alertname: QuorateBackupSnapshotOld
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c }
+            exp_annotations:
+              summary: "the backups of c have had no snapshot for 2h 20m 0s"
+              runbook: docs/RUNBOOKS.md#quoratebackupsnapshotold

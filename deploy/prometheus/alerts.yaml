@@ -202,8 +202,42 @@ groups:
           summary: "the cluster's time differs from the clock of {{ $labels.instance }}"
           remedy: "'quorate status' names the clock or the node that is in the way"
           runbook: docs/RUNBOOKS.md#quorateclustertimewrong
+      - alert: QuorateBackupFails
+        expr: quorate_concerns{kind="backup"} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the scheduled backups of {{ $labels.instance }} fail, or are overdue"
+          remedy: "'quorate status' names the cause"
+          runbook: docs/RUNBOOKS.md#quoratebackupfails
+      # The worst node counts: one that is cut off has nothing to back up.
+      - alert: QuorateBackupBehind
+        expr: |
+          max by (cluster) (
+            (quorate_backup_age_seconds > 2 * quorate_backup_log_interval_seconds + 600)
+              * on (job, instance) group_left (cluster) quorate_node_info
+          )
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "the backups of {{ $labels.cluster }} lack the writes of the last {{ $value | humanizeDuration }}"
+          runbook: docs/RUNBOOKS.md#quoratebackupbehind
+      - alert: QuorateBackupSnapshotOld
+        expr: |
+          max by (cluster) (
+            (quorate_backup_snapshot_age_seconds > 2 * quorate_backup_interval_seconds)
+              * on (job, instance) group_left (cluster) quorate_node_info
+          )
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the backups of {{ $labels.cluster }} have had no snapshot for {{ $value | humanizeDuration }}"
+          runbook: docs/RUNBOOKS.md#quoratebackupsnapshotold
       - alert: QuorateNeedsAttention
-        expr: quorate_concerns{kind!~"certificate-expiry|snapshot-room|member-behind|cluster-time"} > 0
+        expr: quorate_concerns{kind!~"certificate-expiry|snapshot-room|member-behind|cluster-time|backup"} > 0
         for: 1m
         labels:
           severity: warning

@@ -432,6 +432,22 @@ struct ProgramStatus {
   3: string jar
 }
 
+// What a node knows of the scheduled backups. Each node looks at the store itself.
+struct BackupProgress {
+  // A fingerprint of the folder or URL: the same at all nodes that name the same one.
+  1: string location_id
+  // The newest position that can be restored; 0 if none is known.
+  2: i64 position
+  // For how long the node has had commands that cannot be restored; 0 if it has none.
+  3: i64 age_millis
+  // The age of the newest complete snapshot in the store; absent if none is known.
+  4: optional i64 snapshot_age_millis
+  // The disk space of the commands that wait for the store.
+  5: i64 spool_bytes
+  // Why the last attempt has failed; empty if it has not.
+  6: string problem
+}
+
 struct ConcernStatus {
   // A stable name, such as certificate-expiry. Newer nodes may send new ones.
   1: string kind
@@ -529,6 +545,8 @@ struct StatusReply {
   120: list<MemberDigest> member_digests
   // The number of keys of each front end that has keys of its own, by protocol.
   130: map<string,i64> protocol_keys
+  // Present only if the node has scheduled backups.
+  140: optional BackupProgress backup
 }
 
 struct SetFaultRequest {

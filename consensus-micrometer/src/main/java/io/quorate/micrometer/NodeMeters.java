@@ -33,6 +33,7 @@ final class NodeMeters {
                         sample -> ForkJoinPool.commonPool().execute(() -> update(sample)));
         concerns = new ConcernMeters(meters, () -> sampler.sample().concernsByKind());
         bindStatus();
+        fixed.addAll(new BackupMeters(meters, () -> sampler.sample().backups()).bind());
         NodeSampler.COUNTERS.forEach(this::bindCounter);
         update(sampler.sample());
     }

@@ -1,6 +1,7 @@
 package io.quorate.micrometer;
 
 import io.micrometer.core.instrument.Clock;
+import io.quorate.api.BackupStatus;
 import io.quorate.api.Concern;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeStatus;
@@ -46,7 +47,8 @@ final class NodeSampler {
             List<PeerLink> links,
             long applyLagMax,
             Map<String, Long> counters,
-            Map<String, Long> concernsByKind) {}
+            Map<String, Long> concernsByKind,
+            List<BackupStatus> backups) {}
 
     private final ReplicaNode node;
     private final Clock clock;
@@ -95,7 +97,10 @@ final class NodeSampler {
                 node.links(),
                 applyLagMax,
                 Map.copyOf(sums),
-                ConcernMeters.countByKind(concerns));
+                ConcernMeters.countByKind(concerns),
+                replicas.stream()
+                        .flatMap(replica -> replica.admin().backupStatus().stream())
+                        .toList());
     }
 
     private long[] addToSums(Replica replica) {

@@ -14,9 +14,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * The meters of one replica in one registry: its status, its engine's counters, and its peers. This
- * class is for code that assembles a replica from its parts, as a server does; applications use
- * {@link ReplicaMetrics}.
+ * The meters of one replica in one registry: its status, its backups, its engine's counters, and
+ * its peers. This class is for code that assembles a replica from its parts, as a server does;
+ * applications use {@link ReplicaMetrics}.
  */
 public final class ReplicaMeters implements AutoCloseable {
 
@@ -34,7 +34,11 @@ public final class ReplicaMeters implements AutoCloseable {
     public ReplicaMeters(MeterRegistry registry, Tags common, MeterSource source) {
         this.meters = new MeterFactory(registry, "quorate.", common);
         this.source = source;
-        this.status = bindStatus();
+        this.status = new ArrayList<>(bindStatus());
+        BackupMeters backups =
+                new BackupMeters(meters, () -> source.backupStatus().stream().toList());
+        status.addAll(backups.bind());
+        status.add(backups.bindPosition());
         this.counters = new KeyedMeters<>(registry, this::bindCounter);
         this.peers = new KeyedMeters<>(registry, this::bindPeer);
     }

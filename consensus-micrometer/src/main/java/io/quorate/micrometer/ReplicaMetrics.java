@@ -4,11 +4,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.quorate.api.BackupStatus;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Replica;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -70,6 +72,11 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
         @Override
         public List<PeerLink> links() {
             return replica.links();
+        }
+
+        @Override
+        public Optional<BackupStatus> backupStatus() {
+            return replica.admin().backupStatus();
         }
 
         @Override

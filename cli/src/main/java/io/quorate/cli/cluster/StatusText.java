@@ -181,6 +181,7 @@ final class StatusText {
                 .filter(version -> version > 0)
                 .max(Comparator.naturalOrder())
                 .ifPresent(version -> out.println("commands have required app version " + version));
+        BackupText.lines(replies.values()).forEach(out::println);
         printFrontEnds(out);
     }
 

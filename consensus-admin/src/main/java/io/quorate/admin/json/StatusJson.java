@@ -2,6 +2,7 @@ package io.quorate.admin.json;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.health.Concern;
+import io.quorate.kv.v1.BackupProgress;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
@@ -78,6 +79,7 @@ public final class StatusJson {
                                 "programs",
                                 reply.getProgramsList().stream().map(StatusJson::program).toList())
                         .put("history", reply.getHistory())
+                        .put("backup", reply.hasBackup() ? backup(reply.getBackup()) : null)
                         .put("programProblem", reply.getProgramProblem())
                         .put("concerns", concerns(Concern.allOf(reply)))
                         .put("counters", counters(reply));
@@ -92,6 +94,19 @@ public final class StatusJson {
                     .put("digestPosition", reply.getDigestPosition());
         }
         return object;
+    }
+
+    /** The progress of scheduled backups. */
+    public static Json backup(BackupProgress backup) {
+        return new Json()
+                .put("locationId", backup.getLocationId())
+                .put("position", backup.getPosition())
+                .put("ageMillis", backup.getAgeMillis())
+                .put(
+                        "snapshotAgeMillis",
+                        orNull(backup.hasSnapshotAgeMillis(), backup.getSnapshotAgeMillis()))
+                .put("spoolBytes", backup.getSpoolBytes())
+                .put("problem", backup.getProblem().isEmpty() ? null : backup.getProblem());
     }
 
     static List<Json> concerns(List<Concern> concerns) {

@@ -3,6 +3,7 @@ package io.quorate.admin.page;
 import io.quorate.admin.json.Json;
 import io.quorate.admin.json.StatusJson;
 import io.quorate.admin.json.VerdictJson;
+import io.quorate.admin.status.BackupSummary;
 import io.quorate.admin.status.GroupStatus;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.v1.MemberStatus;
@@ -55,8 +56,13 @@ final class ClusterPages {
                 .put("verdict", VerdictJson.of(verdict, at -> "{" + at.toEpochMilli() + "}"))
                 .put("members", VerdictJson.members(verdict))
                 .put("nodes", nodes(own, replies, problems, pages))
+                .put("backups", BackupSummary.of(replies).map(ClusterPages::backups).orElse(null))
                 .put("advice", new Advice(verdict, replies, problems, commands).all())
                 .put("commands", commands.all(verdict));
+    }
+
+    private static Json backups(BackupSummary summary) {
+        return StatusJson.backup(summary.progress()).put("notes", summary.notes());
     }
 
     private List<Json> nodes(

@@ -14,6 +14,7 @@ import io.quorate.kv.v1.StatusRequest;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -71,6 +72,9 @@ public final class GroupStatus {
         addVersions(status, replica.versions());
         replica.history().id().ifPresent(status::setHistory);
         replica.concerns().forEach(concern -> StatusNotes.concern(status, concern));
+        replica.admin()
+                .backupStatus()
+                .ifPresent(backup -> BackupReport.addTo(status, backup, Instant.now()));
         node.accept(status);
         StatusNotes.explainConcerns(status);
         if (request.hasPastAfterMillis()) {

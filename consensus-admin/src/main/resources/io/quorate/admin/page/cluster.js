@@ -1,4 +1,4 @@
-// The verdict on the cluster, the advice, and a card for each node.
+// The verdict on the cluster, the advice, a card for each node, and the backups.
 
 import { byId, element, show, showAttribute } from "./dom.js";
 import { ago, asked, bytes, capital, count, duration, isApplication, newest, number, term, time, withTimes } from "./words.js";
@@ -111,9 +111,11 @@ function card(member, node, cluster) {
   return element("li", { class: leads ? "node leads" : "node", "data-tone": tone },
     element("h3", {}, `Node ${member.node}`, element("span", { class: "role" }, role(member, node, leads))),
     element("p", { class: "condition" }, condition(member, node)),
-    element("dl", {}, figures.map(([term, value]) => [element("dt", {}, term), element("dd", {}, value)])),
+    element("dl", {}, figures.map(figure)),
     place === null ? null : element("p", { class: "note" }, place));
 }
+
+const figure = ([term, value]) => [element("dt", {}, term), element("dd", {}, value)];
 
 function role(member, node, leads) {
   // Without a quorum, the last leader briefly still believes that it leads.
@@ -165,4 +167,16 @@ function absent(member) {
     figures.push(["behind", behind(member)]);
   }
   return figures;
+}
+
+/** Shows how far the scheduled backups reach; nothing if there are none. */
+export function showBackups(backups) {
+  byId("backups").hidden = !backups;
+  if (backups) {
+    show(byId("backups-figures"), [
+      ["reach", backups.position === 0 ? "no position yet" : `position ${number(backups.position)}`],
+      ["behind", backups.ageMillis === 0 ? "nothing" : backups.ageMillis < 1000 ? "less than 1 s" : duration(backups.ageMillis)],
+      ["last snapshot", backups.snapshotAgeMillis === null ? "none known" : ago(backups.snapshotAgeMillis)]].map(figure));
+    show(byId("backups-notes"), backups.notes.map(note => element("li", {}, `${capital(note)}.`)));
+  }
 }

@@ -14,6 +14,7 @@ export function showOwn(node) {
     committed: number(node.decided),
     applied: number(node.applied),
     "newest snapshot": node.snapshotPosition === 0 ? "none" : number(node.snapshotPosition),
+    ...node.backup ? { "waiting for backups": bytes(node.backup.spoolBytes) } : {},
     quorum: node.quorum || "none",
     ...node.applicationVersionInUse ? { "app version required": String(node.applicationVersionInUse) } : {},
   }));

@@ -4,7 +4,7 @@ import { addEvents, showEvents } from "./events.js";
 import { byId } from "./dom.js";
 import { History } from "./history.js";
 import { Plot } from "./plot.js";
-import { showNodes, showSilence, showVerdict } from "./cluster.js";
+import { showBackups, showNodes, showSilence, showVerdict } from "./cluster.js";
 import { showOwn } from "./own.js";
 import { showTop, showTopFailure } from "./top.js";
 import { asked, isApplication } from "./words.js";
@@ -79,6 +79,7 @@ async function look() {
   addEvents(past.events, cluster);
   showVerdict(cluster);
   showNodes(cluster);
+  showBackups(cluster.backups);
   showPlots();
   showOwn(asked(cluster));
   seenAt = Date.now();

@@ -1,5 +1,6 @@
 package io.quorate.server.backup;
 
+import io.quorate.admin.status.BackupReport;
 import io.quorate.admin.status.StatusNotes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.kv.v1.StatusReply;
@@ -8,6 +9,7 @@ import io.quorate.server.digest.Digests;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.StatusPart;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Starts the scheduled backups once the engine runs, and reports them in the status. */
@@ -38,8 +40,10 @@ final class BackupService implements NodeService, StatusPart {
     public void addTo(StatusReply.Builder status) {
         backups.backup()
                 .ifPresent(
-                        backup ->
-                                backup.concerns()
-                                        .forEach(concern -> StatusNotes.concern(status, concern)));
+                        backup -> {
+                            backup.concerns()
+                                    .forEach(concern -> StatusNotes.concern(status, concern));
+                            BackupReport.addTo(status, backup.status(), Instant.now());
+                        });
     }
 }

@@ -17,6 +17,7 @@ import io.quorate.kv.protocol.meter.NodeMetrics;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.micrometer.ReplicaMeters;
+import io.quorate.server.backup.BackupValues;
 import io.quorate.server.meter.Meters;
 import io.quorate.server.status.ConcernKind;
 import java.util.Arrays;
@@ -58,7 +59,8 @@ final class Metrics implements AutoCloseable {
             NodeView view,
             EngineValues engine,
             Meters meters,
-            LearnerLag lag) {
+            LearnerLag lag,
+            BackupValues backups) {
         this.requests = new RequestMetrics(meters);
         this.registry = registry;
         this.view = view;
@@ -77,6 +79,21 @@ final class Metrics implements AutoCloseable {
         }
         bindClocks();
         bindLag(lag);
+        bindSchedule(backups);
+    }
+
+    /** Alert rules compare the backups' ages with these. */
+    private void bindSchedule(BackupValues backups) {
+        gauge(
+                "backup.interval.seconds",
+                "The setting backup.interval; NaN without backups.",
+                Tags.empty(),
+                backups::intervalSeconds);
+        gauge(
+                "backup.log.interval.seconds",
+                "The setting backup.log_interval; NaN without backups.",
+                Tags.empty(),
+                backups::logIntervalSeconds);
     }
 
     private void bindLag(LearnerLag lag) {

@@ -6,6 +6,7 @@ import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Transport;
+import io.quorate.server.backup.BackupValues;
 import io.quorate.server.meter.Meters;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -26,7 +27,9 @@ final class MetricsFactory {
             ConsensusEngine engine,
             Optional<Transport> transport,
             Meters meters,
-            LearnerLag lag) {
-        return new Metrics(registry, view, new EngineValues(engine, transport), meters, lag);
+            LearnerLag lag,
+            BackupValues backups) {
+        return new Metrics(
+                registry, view, new EngineValues(engine, transport, backups), meters, lag, backups);
     }
 }

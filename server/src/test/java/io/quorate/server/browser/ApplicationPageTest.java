@@ -9,10 +9,13 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.api.support.OpenParts;
+import io.quorate.backup.archive.Identities;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.group.Group;
+import io.quorate.server.node.TestNodes;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.nio.file.Files;
@@ -72,9 +75,61 @@ class ApplicationPageTest {
 
                 assertThat(page.value(TEXT).replace("arrow keys", ""))
                         .contains("a <b>bold</b> problem", "Positions committed per second")
-                        .doesNotContain("keys", "store", "config", "Client protocols", "unknown");
+                        .doesNotContain(
+                                "keys",
+                                "store",
+                                "config",
+                                "Client protocols",
+                                "unknown",
+                                "Backups");
                 assertThat(page.problems()).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void pageShowsHowFarTheBackupsReachAndWhyTheyFail() throws Exception {
+        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        List<String> addresses =
+                UnusedPorts.find(3).stream().map(port -> "localhost:" + port).toList();
+        Path store = Files.createFile(folder.resolve("store"));
+        Echo echo = new Echo(1);
+        try (Replica replica =
+                        Replica.builder(
+                                        NodeId.of(1),
+                                        Member.voters(addresses.get(0)),
+                                        folder.resolve("node"),
+                                        echo)
+                                .engine("raft")
+                                .transport("grpc")
+                                .limits(SubmitLimits.DEFAULT.withTimeout(TestNodes.PATIENCE))
+                                .admin(addresses.get(1), Map.of("http_listen", addresses.get(2)))
+                                .backups(
+                                        Map.of(
+                                                "folder",
+                                                store.toString(),
+                                                "log_interval",
+                                                "20ms",
+                                                "recipients",
+                                                Identities.generate().recipient()))
+                                .start();
+                Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
+                Tab page = browser.open("http://" + addresses.get(2) + "/")) {
+            replica.typed(echo).submit("first").toCompletableFuture().join();
+            page.await(
+                    "/no position yet[^]*none known/.test("
+                            + TEXT
+                            + ") && "
+                            + TEXT
+                            + ".includes('cannot be backed up')");
+            page.show(1400, 900, false);
+            page.picture(Path.of("target/pages/backups.png"));
+            assertThat(page.value(TEXT)).doesNotContain(store.toString());
+
+            Files.delete(store);
+            page.await(
+                    "/reachposition \\d+behindnothing/.test(document.getElementById('backups').textContent)");
+            assertThat(page.problems()).isEmpty();
         }
     }
 

@@ -1,0 +1,77 @@
+package io.quorate.admin.status;
+
+import io.quorate.kv.v1.BackupProgress;
+import io.quorate.kv.v1.StatusReply;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The scheduled backups of a cluster, from the statuses of its nodes.
+ *
+ * @param progress that of the node that knows the backups to reach furthest
+ * @param notes the failures that are no concerns yet, and the nodes that differ, as clauses
+ */
+public record BackupSummary(BackupProgress progress, List<String> notes) {
+
+    /** At one position the greater age counts: a node that is cut off has nothing to back up. */
+    private static final Comparator<BackupProgress> KNOWLEDGE =
+            Comparator.comparingLong(BackupProgress::getPosition)
+                    .thenComparingLong(BackupProgress::getAgeMillis);
+
+    /** Empty if no node has scheduled backups. */
+    public static Optional<BackupSummary> of(Collection<StatusReply> replies) {
+        List<StatusReply> nodes =
+                replies.stream().sorted(Comparator.comparingInt(StatusReply::getNode)).toList();
+        return nodes.stream()
+                .filter(StatusReply::hasBackup)
+                .map(StatusReply::getBackup)
+                .max(KNOWLEDGE)
+                .map(best -> new BackupSummary(best, notes(nodes)));
+    }
+
+    private static List<String> notes(List<StatusReply> nodes) {
+        List<String> notes = new ArrayList<>();
+        named(nodes, BackupSummary::newProblem)
+                .forEach((problem, names) -> notes.add("at " + names + ", " + problem));
+        named(nodes, node -> node.hasBackup() ? "" : "backups are not set up")
+                .forEach((lack, names) -> notes.add(lack + " at " + names));
+        Collection<String> places = named(nodes, node -> node.getBackup().getLocationId()).values();
+        if (places.size() > 1) {
+            notes.add("the folder or url of backups differs: " + String.join(" / ", places));
+        }
+        return List.copyOf(notes);
+    }
+
+    private static String newProblem(StatusReply node) {
+        boolean isConcern =
+                node.getConcernsList().stream()
+                        .anyMatch(concern -> concern.getKind().equals(BackupReport.CONCERN));
+        return isConcern ? "" : node.getBackup().getProblem();
+    }
+
+    /** The nodes that share each value but the empty one, such as {@code nodes 1, 2}. */
+    private static Map<String, String> named(
+            List<StatusReply> nodes, Function<StatusReply, String> value) {
+        return nodes.stream()
+                .filter(node -> !value.apply(node).isEmpty())
+                .collect(
+                        Collectors.groupingBy(
+                                value,
+                                LinkedHashMap::new,
+                                Collectors.collectingAndThen(
+                                        Collectors.toList(), BackupSummary::names)));
+    }
+
+    private static String names(List<StatusReply> nodes) {
+        return nodes.stream()
+                .map(node -> Integer.toString(node.getNode()))
+                .collect(Collectors.joining(", ", nodes.size() == 1 ? "node " : "nodes ", ""));
+    }
+}

@@ -1,0 +1,47 @@
+package io.quorate.server.backup;
+
+import io.quorate.api.BackupStatus;
+import io.quorate.api.Settings;
+import io.quorate.backup.schedule.SchedulerProvider;
+import io.quorate.runtime.backup.ScheduledBackup;
+import io.quorate.server.config.BackupConfig;
+import io.quorate.server.config.NodeConfig;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+
+/** What the metrics show of the scheduled backups. Any thread may call it. */
+@Singleton
+public final class BackupValues {
+    private final NodeBackups backups;
+    private final Optional<Settings> settings;
+
+    BackupValues(NodeBackups backups, NodeConfig config) {
+        this.backups = backups;
+        this.settings =
+                BackupConfig.location(config.values())
+                        .map(
+                                any ->
+                                        Settings.of(
+                                                new SchedulerProvider(),
+                                                BackupConfig.given(config.values())));
+    }
+
+    /** Empty without backups. */
+    public Optional<BackupStatus> status() {
+        return backups.backup().map(ScheduledBackup::status);
+    }
+
+    /** The time between two snapshots; NaN without backups. */
+    public double intervalSeconds() {
+        return seconds("interval");
+    }
+
+    /** The time between two uploads of the log; NaN without backups. */
+    public double logIntervalSeconds() {
+        return seconds("log_interval");
+    }
+
+    private double seconds(String key) {
+        return settings.map(known -> known.duration(key).toMillis() / 1e3).orElse(Double.NaN);
+    }
+}
