@@ -29,6 +29,7 @@ record QuorateProperties(
         @DefaultValue Map<String, Map<String, String>> transports,
         @DefaultValue Map<String, Map<String, String>> storages,
         @DefaultValue Map<String, String> admin,
+        @DefaultValue Map<String, String> backup,
         @DefaultValue Submit submit) {
 
     record Submit(

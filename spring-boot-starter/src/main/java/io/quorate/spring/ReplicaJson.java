@@ -1,5 +1,6 @@
 package io.quorate.spring;
 
+import io.quorate.api.BackupStatus;
 import io.quorate.api.Concern;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
@@ -7,13 +8,20 @@ import io.quorate.api.NodeStatus;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateComparison;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** The answers of the Actuator's endpoints, as maps for JSON. */
 final class ReplicaJson {
+
+    private static final Comparator<BackupStatus> BACKUP_TROUBLE =
+            Comparator.comparing((BackupStatus backup) -> backup.problem().isPresent())
+                    .thenComparing(BackupStatus::age);
 
     private ReplicaJson() {}
 
@@ -32,8 +40,37 @@ final class ReplicaJson {
         details.put("decided", status.decided());
         details.put("applied", status.applied());
         details.put("explanation", replica.engine().explain());
+        replica.admin().backupStatus().ifPresent(backup -> details.put("backup", of(backup)));
         putConcerns(replica.concerns(), details);
         return details;
+    }
+
+    private static Map<String, Object> of(BackupStatus backup) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("position", backup.position());
+        details.put("ageMillis", backup.age().toMillis());
+        backup.snapshotTime().ifPresent(time -> details.put("snapshotTime", time.toString()));
+        details.put("spoolBytes", backup.spoolBytes());
+        backup.problem().ifPresent(problem -> details.put("problem", problem));
+        return details;
+    }
+
+    /** The backups of the group that is furthest behind; one that fails comes first. */
+    private static Optional<Map<String, Object>> worstBackup(ReplicaNode node) {
+        Map<Integer, BackupStatus> groups = new TreeMap<>();
+        for (int group : node.groups()) {
+            node.replica(group)
+                    .flatMap(replica -> replica.admin().backupStatus())
+                    .ifPresent(backup -> groups.put(group, backup));
+        }
+        return groups.entrySet().stream()
+                .max(Map.Entry.comparingByValue(BACKUP_TROUBLE))
+                .map(
+                        worst -> {
+                            Map<String, Object> details = of(worst.getValue());
+                            details.put("group", worst.getKey());
+                            return details;
+                        });
     }
 
     private static void putConcerns(List<Concern> concerns, Map<String, Object> details) {
@@ -95,6 +132,7 @@ final class ReplicaJson {
         details.put("leaderless", status.leaderless());
         details.put("asleep", status.asleep());
         details.put("failed", status.failed());
+        worstBackup(node).ifPresent(backup -> details.put("backup", backup));
         putConcerns(node.history().concerns(), details);
         return details;
     }

@@ -17,6 +17,7 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.support.DigestInterval;
+import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import java.nio.file.Path;
@@ -24,9 +25,12 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Checks the properties, and turns them into the builder of a replica or a node. */
 record ReplicaSetup(QuorateProperties properties) {
@@ -51,6 +55,7 @@ record ReplicaSetup(QuorateProperties properties) {
                         .limits(PropertyChecks.parsed("submit", this::submitLimits));
         setCluster(builder::cluster);
         setAdmin(builder::admin);
+        backups().ifPresent(builder::backups);
         return builder;
     }
 
@@ -77,6 +82,7 @@ record ReplicaSetup(QuorateProperties properties) {
                 .forEach(name -> builder.engineSettings(name, engines().settings(name)));
         setCluster(builder::cluster);
         setAdmin(builder::admin);
+        backups().ifPresent(builder::backups);
         return builder;
     }
 
@@ -128,6 +134,36 @@ record ReplicaSetup(QuorateProperties properties) {
         }
     }
 
+    /** A blank folder or URL turns the backups off, as a profile may need to. */
+    private Optional<Map<String, String>> backups() {
+        Map<String, String> written = properties.backup();
+        List<String> locations =
+                Stream.of("folder", "url").map(written::get).filter(Objects::nonNull).toList();
+        if (written.isEmpty()
+                || (!locations.isEmpty() && locations.stream().allMatch(String::isBlank))) {
+            return Optional.empty();
+        }
+        for (String location : locations) {
+            requireResolved("backup", location);
+        }
+        BackupSchedulerProvider provider =
+                ServiceLoader.load(BackupSchedulerProvider.class)
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        PropertyChecks.invalid(
+                                                "backup",
+                                                "add the module consensus-backup to the class path"));
+        return Optional.of(
+                PropertyChecks.parsed("backup", () -> PartProperties.settings(provider, written)));
+    }
+
+    private static void requireResolved(String property, String value) {
+        if (value.contains("${")) {
+            throw PropertyChecks.invalid(property, "a placeholder in '" + value + "' has no value");
+        }
+    }
+
     private NodeId self(List<Member> members) {
         Integer node = properties.node();
         List<NodeId> ids = members.stream().map(Member::id).toList();
@@ -150,10 +186,7 @@ record ReplicaSetup(QuorateProperties properties) {
                     "directory",
                     "it is missing; name a directory for this instance's log that survives restarts");
         }
-        if (directory.contains("${")) {
-            throw PropertyChecks.invalid(
-                    "directory", "a placeholder in '" + directory + "' has no value");
-        }
+        requireResolved("directory", directory);
         return PropertyChecks.parsed("directory", () -> Path.of(directory));
     }
 
