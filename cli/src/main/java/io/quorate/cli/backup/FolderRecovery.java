@@ -7,7 +7,6 @@ import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
-import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
@@ -101,7 +100,6 @@ public final class FolderRecovery {
                         nodes().stream()
                                 .filter(node -> sources.isEmpty() || sources.contains(node.self()))
                                 .toList(),
-                        RestorePoint.LATEST,
                         notices);
         try {
             members.rename(newName, salvage.info().engine());

@@ -1,7 +1,6 @@
 package io.quorate.cli.backup;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.local.Folders;
 import io.quorate.kv.KvContents;
 import io.quorate.kv.KvSnapshotFormat;
 import io.quorate.runtime.backup.BackupFile;
@@ -15,7 +14,6 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.node.SalvagedState;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -39,34 +37,37 @@ public final class ServerBackups {
         return backup;
     }
 
+    /** Writes the newest state in the files of stopped nodes to a new file. */
+    public static Salvage salvage(Path file, List<NodeConfig> configs, Consumer<String> warnings)
+            throws IOException {
+        try (StagedFile staged = StagedFile.ofCommand(file);
+                ScratchFolder scratch = new ScratchFolder(staged.folder())) {
+            return salvage(staged, scratch.path(), configs, RestorePoint.LATEST, warnings);
+        }
+    }
+
     /**
-     * Writes a backup from the files of stopped nodes. Meanwhile, its folder needs space for three
-     * copies of the state.
+     * Writes a backup from the files of stopped nodes.
      *
+     * @param scratch an empty folder, with space for two copies of the state
      * @see SalvagedState#of
      */
     public static Salvage salvage(
-            Path file, List<NodeConfig> configs, RestorePoint point, Consumer<String> warnings)
+            BackupWriter.Target target,
+            Path scratch,
+            List<NodeConfig> configs,
+            RestorePoint point,
+            Consumer<String> warnings)
             throws IOException {
-        try (StagedFile staged = StagedFile.ofCommand(file)) {
-            // A temporary directory keeps the data private, since only its owner may read it.
-            Path scratch = Files.createTempDirectory(staged.folder(), file.getFileName() + ".part");
-            try {
-                SalvagedState state = SalvagedState.of(configs, point, scratch, warnings);
-                BackupOrigin origin =
-                        BackupOrigin.ofServer(configs.get(0).cluster(), state.nodes().get(0));
-                try (BackupSource source =
-                        BackupSource.ofFile(
-                                origin, state.engine(), state.position(), state.file())) {
-                    return new Salvage(
-                            BackupWriter.save(source, staged),
-                            state.applied(),
-                            state.timeMillis(),
-                            state.nodes());
-                }
-            } finally {
-                Folders.remove(scratch);
-            }
+        SalvagedState state = SalvagedState.of(configs, point, scratch, warnings);
+        BackupOrigin origin = BackupOrigin.ofServer(configs.get(0).cluster(), state.nodes().get(0));
+        try (BackupSource source =
+                BackupSource.ofFile(origin, state.engine(), state.position(), state.file())) {
+            return new Salvage(
+                    BackupWriter.save(source, target),
+                    state.applied(),
+                    state.timeMillis(),
+                    state.nodes());
         }
     }
 

@@ -3,6 +3,8 @@ package io.quorate.cli.cluster;
 import io.quorate.admin.json.Json;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.api.NodeId;
+import io.quorate.cli.backup.BackupOutput;
+import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
@@ -48,9 +50,7 @@ import picocli.CommandLine.Parameters;
 @Uses({Uses.JSON, "--group"})
 final class ClusterSalvageCommand extends ClusterCommand {
 
-    @Parameters(
-            paramLabel = "FILE",
-            description = "The new file; an existing one is never overwritten.")
+    @Parameters(paramLabel = "FILE", description = ClusterBackupCommand.FILE_DESCRIPTION)
     private Path file = Path.of("");
 
     @Option(
@@ -103,7 +103,10 @@ final class ClusterSalvageCommand extends ClusterCommand {
             consent.requireToGoBack(plan, point, err());
         }
         print(
-                folders.salvage(file, endpoints().group(), point, this::warn),
+                save(
+                        (target, scratch) ->
+                                folders.salvage(
+                                        target, scratch, endpoints().group(), point, this::warn)),
                 "next, for every member: " + restore() + " --data DIR --set-aside");
     }
 
@@ -121,8 +124,23 @@ final class ClusterSalvageCommand extends ClusterCommand {
             }
         }
         print(
-                ServerBackups.salvage(file, survivors, point, this::warn),
+                save(
+                        (target, scratch) ->
+                                ServerBackups.salvage(
+                                        target, scratch, survivors, point, this::warn)),
                 "next, with the config of a new cluster: " + restore() + " --config NEW.toml");
+    }
+
+    private interface Source {
+        Salvage writeTo(BackupOutput target, Path scratch) throws IOException;
+    }
+
+    private Salvage save(Source source) throws IOException {
+        Path beside = BackupOutput.isPipe(file) ? null : file.toAbsolutePath().getParent();
+        try (BackupOutput output = new BackupOutput(file, out());
+                ScratchFolder scratch = new ScratchFolder(beside)) {
+            return source.writeTo(output, scratch.path());
+        }
     }
 
     private String restore() {
@@ -139,6 +157,10 @@ final class ClusterSalvageCommand extends ClusterCommand {
                         .put("committed", salvage.applied())
                         .put("nodes", salvage.nodes().stream().map(NodeId::value).toList());
         salvage.reachedMillis().ifPresent(millis -> json.put("reachedMillis", millis));
+        if (BackupOutput.isPipe(file)) {
+            err().println(json() ? json : salvage.summary());
+            return;
+        }
         report(
                 json,
                 () -> {

@@ -8,7 +8,6 @@ import io.quorate.cli.Cli;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.cli.local.Folders;
-import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -197,7 +196,6 @@ class LostQuorumTest {
             ServerBackups.salvage(
                     cluster.folder().recoveryBackup(),
                     List.of(cluster.config(1), cluster.config(2), cluster.config(3)),
-                    RestorePoint.LATEST,
                     warning -> {});
             new FolderMembers(cluster.folder()).rename(new ClusterId("second"), "raft");
             Cli up = cluster.run("up");

@@ -167,15 +167,13 @@ public final class SalvageReplay {
             }
             StateUpTo state = StateUpTo.survey(target);
             if (bases.get(i).loader().loadInto(state)) {
-                covered = survivors.replayWithoutGaps(state, applied, state::onContained);
-                Moment last = new Moment(covered, state.timeMillis());
-                state.first()
-                        .ifPresent(
-                                first ->
-                                        spans.add(
-                                                first.equals(last)
-                                                        ? last.toString()
-                                                        : first + " to " + last));
+                long end = survivors.replayWithoutGaps(state, applied, state::onContained);
+                Moment first = state.first().orElse(null);
+                if (first != null) {
+                    covered = end;
+                    Moment last = new Moment(end, state.timeMillis());
+                    spans.add(first.equals(last) ? last.toString() : first + " to " + last);
+                }
             }
         }
         return spans.isEmpty()

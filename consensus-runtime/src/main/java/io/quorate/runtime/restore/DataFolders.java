@@ -5,8 +5,10 @@ import io.quorate.api.support.DurableFiles;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.backup.BackupWriter;
 import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
+import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.storage.WalFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,7 +89,22 @@ public final class DataFolders {
     public Salvage salvage(
             Path file, OptionalInt group, RestorePoint point, Consumer<String> warnings)
             throws IOException {
-        return FolderSalvage.into(file, survivors(), group, point, warnings);
+        try (StagedFile staged = new StagedFile(file)) {
+            return salvage(staged, staged.folder(), group, point, warnings);
+        }
+    }
+
+    /**
+     * As the method above, to any target, with a temporary copy of the state in {@code scratch}.
+     */
+    public Salvage salvage(
+            BackupWriter.Target target,
+            Path scratch,
+            OptionalInt group,
+            RestorePoint point,
+            Consumer<String> warnings)
+            throws IOException {
+        return FolderSalvage.into(target, scratch, survivors(), group, point, warnings);
     }
 
     /** The folders that have a log. */

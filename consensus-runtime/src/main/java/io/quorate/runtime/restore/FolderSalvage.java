@@ -10,7 +10,6 @@ import io.quorate.runtime.backup.BackupWriter;
 import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
 import io.quorate.runtime.backup.SalvageReplay;
-import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.backup.SurvivingLogs;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Survivors;
@@ -33,11 +32,13 @@ final class FolderSalvage {
     private FolderSalvage() {}
 
     /**
+     * @param scratch a folder for a temporary copy of the state
      * @param folders at least one; each has a storage
      * @param group empty for the folders of replicas
      */
     static Salvage into(
-            Path file,
+            BackupWriter.Target target,
+            Path scratch,
             List<Path> folders,
             OptionalInt group,
             RestorePoint point,
@@ -45,7 +46,7 @@ final class FolderSalvage {
             throws IOException {
         List<StorageContext> nodes = nodesOf(folders, group.isPresent());
         Engines engines = Engines.onClassPath(name -> Map.of());
-        try (StagedFile staged = new StagedFile(file);
+        try (RecordedState state = new RecordedState(scratch);
                 SurvivingLogs logs = new SurvivingLogs(group.orElse(0), engines, warnings)) {
             if (group.isPresent()) {
                 openGroup(logs, nodes, group.getAsInt());
@@ -60,7 +61,16 @@ final class FolderSalvage {
                             survivors.nodes().get(0),
                             true,
                             group.orElse(0));
-            return save(survivors, origin, point, staged, warnings);
+            SalvageReplay.Reached reached =
+                    new SalvageReplay(survivors, state, List.of(), Map.of(), warnings).upTo(point);
+            try (BackupSource source = state.finish(origin, survivors.engine().orElseThrow())) {
+                BackupInfo info = BackupWriter.save(source, target);
+                return new Salvage(
+                        info,
+                        Math.min(info.position(), reached.decided()),
+                        reached.timeMillis(),
+                        survivors.nodes());
+            }
         }
     }
 
@@ -108,27 +118,6 @@ final class FolderSalvage {
         }
         if (found.isEmpty()) {
             throw new IllegalStateException("none of the folders has group " + group);
-        }
-    }
-
-    private static Salvage save(
-            Survivors survivors,
-            BackupOrigin origin,
-            RestorePoint point,
-            StagedFile file,
-            Consumer<String> warnings)
-            throws IOException {
-        try (RecordedState state = new RecordedState(file.folder())) {
-            SalvageReplay.Reached reached =
-                    new SalvageReplay(survivors, state, List.of(), Map.of(), warnings).upTo(point);
-            try (BackupSource source = state.finish(origin, survivors.engine().orElseThrow())) {
-                BackupInfo info = BackupWriter.save(source, file);
-                return new Salvage(
-                        info,
-                        Math.min(info.position(), reached.decided()),
-                        reached.timeMillis(),
-                        survivors.nodes());
-            }
         }
     }
 }

@@ -167,8 +167,8 @@ public record SalvagedState(
                                 state -> copy(store.config(), state, file, warnings)));
             }
         }
-        try (ScratchState state =
-                new ScratchState(
+        try (SalvageStore state =
+                new SalvageStore(
                         stores(first),
                         storeContext(first, scratch),
                         scratch.resolve(NodeConfig.STORE_FOLDER))) {
@@ -209,7 +209,7 @@ public record SalvagedState(
                             config,
                             position,
                             state.version() - position,
-                            ScratchState.timeOf(state)));
+                            SalvageStore.timeOf(state)));
         } catch (ConsensusException | UncheckedIOException e) {
             warnings.accept(leftOut(config) + e.getMessage());
             return Optional.empty();

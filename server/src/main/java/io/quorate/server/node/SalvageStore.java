@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /** The temporary store in which a salvage builds the key-value state. */
-final class ScratchState implements SalvageTarget, AutoCloseable {
+final class SalvageStore implements SalvageTarget, AutoCloseable {
 
     private final KvStoreProvider stores;
     private final KvStoreContext context;
@@ -31,7 +31,7 @@ final class ScratchState implements SalvageTarget, AutoCloseable {
     /**
      * @param folder holds the store that {@code context} names, and nothing else
      */
-    ScratchState(KvStoreProvider stores, KvStoreContext context, Path folder) {
+    SalvageStore(KvStoreProvider stores, KvStoreContext context, Path folder) {
         this.stores = stores;
         this.context = context;
         this.folder = folder;
