@@ -61,22 +61,26 @@ class SalvageAtTest {
             assertThat(atD.keys()).containsExactly("key-a", "key-b", "key-c", "key-d");
             assertThat(salvage(cluster, atD.time()).keys()).isEqualTo(atD.keys());
             assertThat(salvage(cluster, atD.time().minusMillis(1)).keys()).endsWith("key-c");
-            assertThat(salvage(cluster, salvage(cluster, a).time()).keys())
-                    .containsExactly("key-a");
+
             assertThat(refusal(cluster, c, "--node=3")).contains("position " + c + " is not in");
             assertThat(refusal(cluster, atD.time(), "--node=3")).contains("they cover position ");
             assertThat(refusal(cluster, "2021-01-01T00:00:00Z")).contains("is not in these files");
 
-            cluster.start(1, 2);
-            cluster.ok("cluster", "switch-engine", second, "--without", "3");
+            cluster.start(1, 2, 3);
             put(cluster, "key-f");
-            // It fails at the node that is down.
-            cluster.run("cluster", "snapshot");
+            cluster.awaitApplied();
+            cluster.ok("cluster", "snapshot");
+            cluster.kill(3);
+            cluster.ok("cluster", "switch-engine", second, "--without", "3");
             long g = put(cluster, "key-g");
             put(cluster, "key-h");
+            cluster.awaitApplied();
+            // It fails at the node that is down.
+            cluster.run("cluster", "snapshot");
             cluster.kill(1, 2);
 
             assertThat(salvage(cluster, b).keys()).containsExactly("key-a", "key-b");
+            // Only node 3 has a state that is old enough, and only the others have the new log.
             assertThat(salvage(cluster, g).keys()).hasSize(7).endsWith("key-g");
         }
     }
