@@ -122,7 +122,7 @@ final class ReplicaGroup implements AutoCloseable {
         start(id, state, members);
     }
 
-    private void start(int id, StateMachine state, List<Member> listed) {
+    void start(int id, StateMachine state, List<Member> listed) {
         ReplicaBuilder builder =
                 Replica.builder(NodeId.of(id), listed, folder(id), state)
                         .engine(engine)

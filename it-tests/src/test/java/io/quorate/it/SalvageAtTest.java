@@ -5,9 +5,12 @@ import static io.quorate.testkit.transport.TransportRig.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonParser;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
 import io.quorate.runtime.restore.Backups;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,49 +37,49 @@ class SalvageAtTest {
         try (ReplicaGroup group = group("group", first)) {
             Path[] folders = {group.folder(1), group.folder(2), group.folder(3)};
             group.start(1, 2, 3);
-            Instant afterA = submit(group, "a");
-            Instant afterB = submit(group, "b");
+            long afterA = submit(group, "a");
+            long afterB = submit(group, "b");
             group.commandsAt(3);
             join(group.replica(3).admin().snapshot());
             submit(group, "c");
             join(group.replica(1).admin().transferLeadership(NodeId.of(1)));
             group.stop(3);
-            Instant afterD = submit(group, "d");
+            long afterD = submit(group, "d");
             submit(group, "e");
             group.stop(1);
             group.stop(2);
 
-            assertThat(commandsAt(afterA, folders)).containsExactly("a");
-            assertThat(commandsAt(afterB, folders)).containsExactly("a", "b");
-            assertThat(commandsAt(afterD, folders)).containsExactly("a", "b", "c", "d");
-            assertThatThrownBy(() -> Backups.salvageAt(next(), afterD, folders[2]))
+            assertThat(commandsAt(timeAt(afterA, folders), folders)).containsExactly("a");
+            assertThat(commandsAt(timeAt(afterB, folders), folders)).containsExactly("a", "b");
+            Instant timeOfD = timeAt(afterD, folders);
+            assertThat(commandsAt(timeOfD, folders)).containsExactly("a", "b", "c", "d");
+            assertThatThrownBy(() -> Backups.salvageAt(next(), timeOfD, folders[2]))
                     .hasMessageContaining("they cover position");
 
             group.start(1, 2, 3);
             join(group.replica(1).admin().changeEngine(second, Map.of()));
             group.commandsAt(1);
-            join(group.replica(1).admin().snapshot());
-            Instant afterChange = pause();
+            long afterChange = join(group.replica(1).admin().snapshot());
             submit(group, "mistake");
             IntStream.of(1, 2, 3).forEach(group::stop);
 
-            assertThat(commandsAt(afterChange, folders)).containsExactly("a", "b", "c", "d", "e");
+            assertThat(commandsAt(timeAt(afterChange, folders), folders))
+                    .containsExactly("a", "b", "c", "d", "e");
         }
     }
 
     @Test
     void aStateOnDiskGetsItsTimeFromTheLog() throws Exception {
         try (ReplicaGroup group = group("group", "raft")) {
-            group.start(1, new FileJournal(directory.resolve("state-1")));
-            group.start(2, new FileJournal(directory.resolve("state-2")));
-            group.start(3, new FileJournal(directory.resolve("state-3")));
+            group.start(
+                    1, new FileJournal(directory.resolve("state")), group.members().subList(0, 1));
             join(group.replica(1).submit(Bytes.utf8("first")));
             Instant between = pause();
             join(group.replica(1).submit(Bytes.utf8("second")));
             long snapshot = join(group.replica(1).admin().snapshot());
             Instant afterSnapshot = pause();
             join(group.replica(1).submit(Bytes.utf8("third")));
-            IntStream.of(1, 2, 3).forEach(group::stop);
+            group.stop(1);
 
             assertThat(Backups.salvageAt(next(), between, group.folder(1))).isLessThan(snapshot);
             assertThat(Backups.salvageAt(next(), afterSnapshot, group.folder(1)))
@@ -88,7 +91,8 @@ class SalvageAtTest {
     void plainProposalsNeedAPosition() throws Exception {
         try (ReplicaGroup group = group("group", "raft")) {
             group.startListing(1, group.members().subList(0, 1));
-            Instant afterA = submit(group, "a");
+            submit(group, "a");
+            Instant afterA = pause();
             ProposalResult plain = join(group.replica(1).engine().propose(Bytes.utf8("plain")));
             long position = ((ProposalResult.Decided) plain).position();
             submit(group, "b");
@@ -115,13 +119,26 @@ class SalvageAtTest {
         return new ReplicaGroup(directory.resolve(name), engine, "inmemory", any -> any);
     }
 
-    /** Returns a time after the command, and before the next one. */
-    private static Instant submit(ReplicaGroup group, String command) {
+    /** Returns a position from the command's on, and before the next one's. */
+    private static long submit(ReplicaGroup group, String command) {
         join(group.at(1).submit(command));
-        return pause();
+        pause();
+        return ((ReadResult.Ready) join(group.replica(1).engine().read(ReadMode.LINEARIZABLE)))
+                .position();
     }
 
-    /** The replicas' estimates of the group's time may be a few milliseconds off the clock. */
+    /** Replicas estimate the group's time, so only a group of one stamps by the clock itself. */
+    private Instant timeAt(long position, Path... folders) {
+        String json =
+                BackupTest.cluster(
+                                "salvage", next(), "--data", folders, "--at", position, "--yes",
+                                "--json")
+                        .out();
+        return Instant.ofEpochMilli(
+                JsonParser.parseString(json).getAsJsonObject().get("reachedMillis").getAsLong());
+    }
+
+    /** Lets the clock advance, and returns a time within the pause. */
     private static Instant pause() {
         Instant middle = Instant.now().plusMillis(50);
         await("a later time", () -> Instant.now().isAfter(middle.plusMillis(50)));
