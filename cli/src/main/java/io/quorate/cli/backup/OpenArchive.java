@@ -77,7 +77,13 @@ public final class OpenArchive implements AutoCloseable {
         }
         try (ScratchFolder folder = new ScratchFolder(scratch.path());
                 ScratchState state = new ScratchState(folder.path())) {
-            new StateRestore(reader, RestorePoint.LATEST).into(state.machine());
+            long newest =
+                    SnapshotSurvey.of(reader.archive()).newest().orElseThrow().name().position();
+            new StateRestore(reader, new RestorePoint.Position(newest)).into(state.machine());
+            if (state.versionOffset() == 0) {
+                // That snapshot is from before the cluster's first command.
+                new StateRestore(reader, RestorePoint.LATEST).into(state.machine());
+            }
             return new RestorePoint.Position(position.last() - state.versionOffset());
         }
     }

@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
                     + " for EVERY node, from the same file, before any of them is started: nodes"
                     + " without it could begin with an empty state. Engine, transport and store may differ from those of the saved"
                     + " cluster; the name must differ.",
-            "From scheduled backups, --at rebuilds the state of any second. On several machines, give all the same position.",
+            "From scheduled backups, --at rebuilds the state of any second. For several machines, write it to one file by 'quorate cluster backup fetch'.",
             "Versions, etcd's revisions and generated ids continue far above those of the saved"
                     + " cluster, so none is given out twice. Sessions end, and watchers are told to"
                     + " read again. Counters that applications keep in values go back.",

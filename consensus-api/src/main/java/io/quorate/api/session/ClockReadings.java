@@ -100,6 +100,12 @@ public final class ClockReadings {
         return millis - Math.max(lowerMedianMillis(), Math.min(millis, upperMedianMillis()));
     }
 
+    /** This node's clock, unless most known clocks are on one side of it: then their median. */
+    public long majorityMillis() {
+        long own = ownMillis();
+        return own - beyondMajorityMillis(own);
+    }
+
     /**
      * The median of the known clocks' current readings; for an even number of clocks, the earlier
      * of the two in the middle.

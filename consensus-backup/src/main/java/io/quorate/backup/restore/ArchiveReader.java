@@ -25,6 +25,9 @@ public record ArchiveReader(Archive archive, Identities keys, Path scratch, List
 
         /** An object is missing, cut or changed. The work may succeed without it. */
         void onDamage(String sentence);
+
+        /** A log object is intact. */
+        default void onRead(LogObject object) {}
     }
 
     /** Receives the result of reading one log object. */
@@ -55,6 +58,7 @@ public record ArchiveReader(Archive archive, Identities keys, Path scratch, List
             listener.onProgress(
                     object.commands().stream().mapToLong(LoggedCommand::size).sum(),
                     object.name().last());
+            listener.onRead(object);
             return Optional.of(object);
         } catch (DamagedObjectException e) {
             listener.onDamage(String.valueOf(e.getMessage()));

@@ -34,7 +34,10 @@ public final class StateRestore {
      */
     public record Result(SnapshotIndex snapshot, long position, long timeMillis, boolean isLatest) {
 
-        /** The header of a backup of this state. It is the same each time that it is rebuilt. */
+        /**
+         * The header of a backup of this state. It has no time of its own, so that a repetition
+         * gives the same file.
+         */
         BackupInfo describe(BackupInfo info) {
             return new BackupInfo(
                     info.cluster(),

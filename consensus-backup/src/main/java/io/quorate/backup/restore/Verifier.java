@@ -4,19 +4,25 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.backup.archive.DamagedObjectException;
 import io.quorate.backup.archive.LogName;
+import io.quorate.backup.archive.LogObject;
 import io.quorate.backup.archive.Sha256;
 import io.quorate.backup.archive.SnapshotIndex;
+import io.quorate.backup.archive.SnapshotName;
 import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.runtime.backup.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +47,16 @@ public final class Verifier {
             Optional<String> digest,
             List<String> problems) {}
 
+    /** Finds the position in the name of a missing object. */
+    private static final Pattern MISSING = Pattern.compile("/([0-8]\\d{18})[^/]* is missing$");
+
     private final ArchiveReader reader;
     private final Optional<StateMachine> state;
     private final Set<String> problems = new LinkedHashSet<>();
+
+    /** The log objects that were read, with their {@link LogObject#previous}. */
+    private final Map<LogName, String> previousOf = new HashMap<>();
+
     private int compared;
 
     /** Null until a snapshot is loaded. */
@@ -87,6 +100,7 @@ public final class Verifier {
         }
         checkLog(log, snapshots.get(0).name().position());
         checkDigests(digests.tailSet(snapshots.get(0).name().position(), true));
+        forgetExpired(snapshots.get(0).name());
         return report(snapshots, log);
     }
 
@@ -167,21 +181,31 @@ public final class Verifier {
         }
     }
 
-    /** Reads all objects, also those that the replay has not needed or not reached. */
+    /** Reads the objects that the replay has not needed or not reached, and checks all links. */
     private void checkLog(List<LogName> log, long from) throws IOException {
-        Set<String> paths = log.stream().map(LogName::path).collect(Collectors.toSet());
         reader.readAll(
-                log,
-                object -> {
-                    if (object.name().after() > from
-                            && !object.previous().isEmpty()
-                            && !paths.contains(object.previous())) {
-                        reader.listener()
-                                .onDamage(
-                                        reader.archive().id().nameOf(object.previous())
-                                                + " is missing");
-                    }
-                });
+                log.stream().filter(name -> !previousOf.containsKey(name)).toList(), object -> {});
+        Set<String> paths = log.stream().map(LogName::path).collect(Collectors.toSet());
+        for (LogName name : log) {
+            String previous = previousOf.getOrDefault(name, "");
+            if (name.after() > from && !previous.isEmpty() && !paths.contains(previous)) {
+                reader.listener().onDamage(reader.archive().id().nameOf(previous) + " is missing");
+            }
+        }
+    }
+
+    /** Retention may have deleted objects since they were listed, and that is no damage. */
+    private void forgetExpired(SnapshotName oldestThen) throws IOException {
+        SnapshotSurvey now = SnapshotSurvey.of(reader.archive());
+        if (!now.names().isEmpty() && !now.names().contains(oldestThen)) {
+            long oldest = now.names().get(0).position();
+            problems.removeIf(
+                    problem -> {
+                        Matcher missing = MISSING.matcher(problem);
+                        return missing.find() && Long.parseLong(missing.group(1)) <= oldest;
+                    });
+            problems.addAll(now.damage());
+        }
     }
 
     private void checkDigests(Set<Long> positions) throws IOException {
@@ -220,6 +244,11 @@ public final class Verifier {
         @Override
         public void onProgress(long bytes, long position) {
             next.onProgress(bytes, position);
+        }
+
+        @Override
+        public void onRead(LogObject object) {
+            previousOf.put(object.name(), object.previous());
         }
 
         @Override

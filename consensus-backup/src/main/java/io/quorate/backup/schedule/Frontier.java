@@ -17,6 +17,11 @@ final class Frontier {
     private long positionMillis;
     private boolean hasGap;
 
+    /** Where the frontier stands short of the spool, or -1; and since when. */
+    private long stuckAt = -1;
+
+    private final Pause stuck = new Pause();
+
     /** The latest time at which the replica had no command beyond {@link #position}. */
     private long currentMillis;
 
@@ -49,9 +54,7 @@ final class Frontier {
         return position;
     }
 
-    /**
-     * Whether commands are missing that this replica cannot supply, so that only a snapshot helps.
-     */
+    /** Whether commands are missing that no replica supplies, so that only a snapshot helps. */
     synchronized boolean hasGap() {
         return hasGap;
     }
@@ -67,8 +70,10 @@ final class Frontier {
      * Looks for objects that the replica's uploads and releases have not passed on.
      *
      * @param spooledAfter the replica can supply only the commands after this position
+     * @param patienceMillis how long the frontier must stand still before that for a gap
      */
-    void update(Archive archive, long spooledAfter) throws IOException {
+    void update(Archive archive, long spooledAfter, long nowMillis, long patienceMillis)
+            throws IOException {
         Optional<SnapshotName> base = snapshot();
         if (base.isPresent() && position() < spooledAfter) {
             archive.listLog(
@@ -79,8 +84,14 @@ final class Frontier {
                     });
         }
         synchronized (this) {
-            hasGap = base.isPresent() && base.equals(snapshot()) && position < spooledAfter;
-            if (hasGap) {
+            boolean isShort =
+                    base.isPresent() && base.equals(snapshot()) && position < spooledAfter;
+            if (!isShort || stuckAt != position) {
+                stuckAt = isShort ? position : -1;
+                stuck.begin(nowMillis);
+            }
+            hasGap = isShort && stuck.isOver(nowMillis, patienceMillis);
+            if (isShort) {
                 currentMillis = positionMillis;
             }
         }

@@ -56,7 +56,7 @@ final class GroupBackup {
     private final BackupSettings settings;
     private final ObjectStore store;
     private final Spool spool;
-    private final LongSupplier wallMillis;
+    private final LongSupplier ownClock;
     private final long startMillis;
     private final AtomicReference<@Nullable Failure> logFailure = new AtomicReference<>();
     private final AtomicReference<@Nullable Failure> snapshotFailure = new AtomicReference<>();
@@ -74,33 +74,40 @@ final class GroupBackup {
             BackupSettings settings,
             ObjectStore store,
             Spool spool,
-            LongSupplier wallMillis) {
+            LongSupplier ownClock) {
         this.origin = origin;
         this.settings = settings;
         this.store = store;
         this.spool = spool;
-        this.wallMillis = wallMillis;
-        this.startMillis = wallMillis.getAsLong();
+        this.ownClock = ownClock;
+        this.startMillis = ownClock.getAsLong();
         this.frontier = new Frontier(startMillis);
     }
 
     StateMachine record(StateMachine state, Function<Bytes, OptionalLong> times) {
-        return new Recorder(state, spool, times, wallMillis);
+        return new Recorder(state, spool, times, this::nowMillis);
     }
 
     void start(BackupSubject started) {
         subject = started;
     }
 
+    private long nowMillis() {
+        BackupSubject started = subject;
+        return started == null ? ownClock.getAsLong() : started.nowMillis();
+    }
+
     void uploadLog() {
-        attempt("the log", logFailure, current -> current.log().run(wallMillis.getAsLong()));
+        attempt("the log", logFailure, current -> current.log().run(nowMillis()));
     }
 
     void uploadSnapshot() {
         attempt(
                 "a snapshot",
                 snapshotFailure,
-                current -> current.snapshots().run(wallMillis.getAsLong(), spool.needed()));
+                current ->
+                        current.snapshots()
+                                .run(nowMillis(), spool.needed(), current.log().hasCompared()));
     }
 
     /** Whether {@link #uploadLastLog} has anything to do, and a chance to succeed. */
@@ -144,9 +151,7 @@ final class GroupBackup {
 
     private void onFailure(String problem, AtomicReference<@Nullable Failure> failure) {
         Failure earlier = failure.get();
-        failure.set(
-                new Failure(
-                        problem, earlier == null ? wallMillis.getAsLong() : earlier.sinceMillis()));
+        failure.set(new Failure(problem, earlier == null ? nowMillis() : earlier.sinceMillis()));
         if ((earlier == null || isForked) && !isClosed) {
             LOG.warn("{}", problem);
         }
@@ -160,12 +165,11 @@ final class GroupBackup {
                         .orElse(null);
         if (id != null && (uploads == null || !uploads.id().equals(id))) {
             Archive archive = new Archive(store, id);
-            frontier = new Frontier(wallMillis.getAsLong());
+            frontier = new Frontier(nowMillis());
             UploadPace pace =
                     new UploadPace(
                             settings.bytesPerSecond(), spool.space(), () -> isClosed || isForked);
-            SnapshotUpload upload =
-                    new SnapshotUpload(archive, origin, settings, replica, pace, wallMillis);
+            SnapshotUpload upload = new SnapshotUpload(archive, origin, settings, replica, pace);
             uploads =
                     new Uploads(
                             id,
@@ -181,9 +185,7 @@ final class GroupBackup {
                 settings.location(),
                 reached.position(),
                 Duration.ofMillis(
-                        reached.ageMillis(
-                                isForked ? Long.MAX_VALUE : spool.needed(),
-                                wallMillis.getAsLong())),
+                        reached.ageMillis(isForked ? Long.MAX_VALUE : spool.needed(), nowMillis())),
                 reached.snapshot().map(name -> Instant.ofEpochMilli(name.timeMillis())),
                 spool.bytes(),
                 failure().map(Failure::problem));
@@ -195,7 +197,7 @@ final class GroupBackup {
     }
 
     List<Concern> concerns() {
-        long now = wallMillis.getAsLong();
+        long now = nowMillis();
         Optional<Failure> lasting =
                 failure()
                         .filter(
@@ -208,8 +210,8 @@ final class GroupBackup {
                         ? "stop the copy; then give this cluster another folder or url for its backups, and restart its nodes"
                         : "check the store "
                                 + settings.location()
-                                + ", and the node's access to it";
-        return lasting.map(Failure::problem).or(() -> lateness(now)).stream()
+                                + ", the node's access to it, and the node's disk";
+        return lasting.map(Failure::problem).or(() -> otherProblem(now)).stream()
                 .map(
                         problem ->
                                 new Concern(
@@ -220,7 +222,11 @@ final class GroupBackup {
                 .toList();
     }
 
-    private Optional<String> lateness(long nowMillis) {
+    private Optional<String> otherProblem(long nowMillis) {
+        Optional<String> dropped = spool.dropReason();
+        if (dropped.isPresent()) {
+            return Optional.of("commands that wait for the backups are dropped: " + dropped.get());
+        }
         BackupStatus status = status();
         if (status.age().toMillis() > 2 * settings.logIntervalMillis() + LATE_MILLIS) {
             return Optional.of("the latest commands are not in the backups");

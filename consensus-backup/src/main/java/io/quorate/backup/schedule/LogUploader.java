@@ -22,6 +22,9 @@ final class LogUploader {
     /** How much longer than the leader the others wait between two looks at the archive. */
     private static final int FOLLOWER_TICKS = 4;
 
+    /** Beyond the two looks after which another replica uploads: time for it to fill a gap. */
+    private static final int GAP_TICKS = 5;
+
     private static final int PAGE_OBJECTS = 1_000;
 
     /** The archive has other commands than this replica: a copy of the cluster writes to it. */
@@ -47,6 +50,8 @@ final class LogUploader {
 
     /** What {@link #released} was when the last run ended with commands left; else -1. */
     private long stuckAt = -1;
+
+    private volatile boolean hasCompared;
 
     LogUploader(
             Archive archive,
@@ -80,8 +85,19 @@ final class LogUploader {
         }
         pause.begin(nowMillis);
         transfer(leads);
-        frontier.update(archive, spool.continuesAfter(released));
+        long patience =
+                2 * (settings.logIntervalMillis() + settings.ticks(FOLLOWER_TICKS))
+                        + settings.ticks(GAP_TICKS);
+        frontier.update(archive, spool.continuesAfter(released), nowMillis, patience);
         return true;
+    }
+
+    /**
+     * Whether the spool was compared with the archive up to its end, or to the archive's. Until
+     * then, this replica may be one of a copy. Any thread may ask.
+     */
+    boolean hasCompared() {
+        return hasCompared;
     }
 
     /** Uploads all that the archive lacks, whether or not this replica leads. */
@@ -104,6 +120,7 @@ final class LogUploader {
             if (releaseStored(batch, stored)) {
                 continue;
             }
+            hasCompared = true;
             uploads |= stuckAt == released;
             if (!uploads) {
                 stuckAt = released;
@@ -111,6 +128,7 @@ final class LogUploader {
             }
             upload(batch, stored);
         }
+        hasCompared = true;
         stuckAt = -1;
     }
 

@@ -27,8 +27,8 @@ final class SnapshotSchedule {
     private static final int SURVEY_TICKS = 3_600;
     private static final int RETRY_TICKS_MAX = 300;
 
-    /** Time for another replica to fill a gap from its spool. */
-    private static final int GAP_TICKS = 15;
+    /** The least age of the last snapshot before a gap causes another, since gaps may recur. */
+    private static final int GAP_TICKS = 300;
 
     private static final int PATIENCE_TICKS_MIN = 10;
     private static final int PATIENCE_TICKS_URGENT = 30;
@@ -50,7 +50,7 @@ final class SnapshotSchedule {
     private List<SnapshotName> names = List.of();
     private boolean isNewestDamaged;
 
-    /** The number of parts at the last poll; -1 unless a snapshot was due then. */
+    /** The most parts at any poll since a snapshot became due; -1 while none is. */
     private int parts = -1;
 
     private long lastDigest;
@@ -73,9 +73,11 @@ final class SnapshotSchedule {
      * Does what is due.
      *
      * @param needed as {@link Spool#needed}
+     * @param mayWrite see {@link LogUploader#hasCompared}
      * @return false if nothing was
      */
-    boolean run(long nowMillis, long needed) throws IOException, InterruptedException {
+    boolean run(long nowMillis, long needed, boolean mayWrite)
+            throws IOException, InterruptedException {
         boolean isWanted = needed > 0 && isDue(nowMillis);
         long pauseTicks = retryTicks > 0 ? retryTicks : isWanted ? DUE_POLL_TICKS : POLL_TICKS;
         if (!sincePoll.isOver(nowMillis, settings.ticks(pauseTicks))) {
@@ -88,15 +90,18 @@ final class SnapshotSchedule {
                 || sinceSurvey.isOver(nowMillis, settings.ticks(SURVEY_TICKS))) {
             survey(nowMillis);
         }
+        requireNotBehind();
         boolean hasNoEffect = false;
         if (needed == 0 || !isDue(nowMillis)) {
             parts = -1;
-        } else if (isOwnTurn(nowMillis)) {
+        } else if (isOwnTurn(nowMillis) && mayWrite) {
             // A failed upload has cost a snapshot, unlike a failed poll.
             retryTicks = Math.min(RETRY_TICKS_MAX, 2 * Math.max(DUE_POLL_TICKS, failedBefore));
             hasNoEffect = !takeTurn(nowMillis, needed);
         }
-        uploadDigest(nowMillis);
+        if (mayWrite) {
+            uploadDigest(nowMillis);
+        }
         retryTicks = hasNoEffect ? POLL_TICKS : 0;
         return true;
     }
@@ -111,10 +116,28 @@ final class SnapshotSchedule {
         return survey;
     }
 
+    /** A cluster that was put back to before the archive's log has no command in common with it. */
+    private void requireNotBehind() throws IOException {
+        EngineStatus status = subject.engine().status();
+        if (status.leading() && status.decided() < newestPosition()) {
+            throw new IOException(
+                    "%s has a snapshot at position %s, beyond this cluster's log. If the cluster was put back to an earlier state, give it another folder or url"
+                            .formatted(archive.id(), newestPosition()));
+        }
+    }
+
+    private long newestPosition() {
+        return names.isEmpty() ? 0 : names.get(names.size() - 1).position();
+    }
+
     private boolean isDue(long nowMillis) {
-        return isUrgent()
-                || Math.abs(nowMillis - frontier.snapshot().orElseThrow().timeMillis())
-                        >= settings.intervalMillis();
+        long ageMillis =
+                frontier.snapshot()
+                        .map(last -> Math.abs(nowMillis - last.timeMillis()))
+                        .orElse(Long.MAX_VALUE);
+        return isNewestDamaged
+                || ageMillis >= settings.intervalMillis()
+                || (frontier.hasGap() && ageMillis >= settings.ticks(GAP_TICKS));
     }
 
     private boolean isUrgent() {
@@ -123,14 +146,14 @@ final class SnapshotSchedule {
 
     private boolean isOwnTurn(long nowMillis) throws IOException {
         int partsNow = archive.parts().size();
-        if (partsNow != parts) {
+        if (partsNow > parts) {
             parts = partsNow;
             sinceProgress.begin(nowMillis);
         }
         EngineStatus status = subject.engine().status();
         return status.health() == EngineStatus.Health.RUNNING
                 && status.leader().isPresent()
-                && (names.isEmpty() || status.applied() >= names.get(names.size() - 1).position())
+                && status.applied() >= newestPosition()
                 && sinceProgress.isOver(nowMillis, waitMillis(status));
     }
 
@@ -143,7 +166,7 @@ final class SnapshotSchedule {
                                 Math.min(
                                         settings.ticks(PATIENCE_TICKS_MAX),
                                         settings.intervalMillis() / PATIENCE_DIVISOR));
-        return (frontier.hasGap() ? settings.ticks(GAP_TICKS) : 0) + placeInLine(status) * patience;
+        return placeInLine(status) * patience;
     }
 
     /** How many nodes come before this one. */

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +43,6 @@ final class SnapshotUpload {
     private final BackupSettings settings;
     private final BackupSubject subject;
     private final UploadPace pace;
-    private final LongSupplier wallMillis;
 
     /** The files that need no upload, by their IDs. After a failure, the next attempt has them. */
     private final Map<String, SnapshotIndex.File> stored = new HashMap<>();
@@ -58,14 +56,12 @@ final class SnapshotUpload {
             BackupOrigin origin,
             BackupSettings settings,
             BackupSubject subject,
-            UploadPace pace,
-            LongSupplier wallMillis) {
+            UploadPace pace) {
         this.archive = archive;
         this.origin = origin;
         this.settings = settings;
         this.subject = subject;
         this.pace = pace;
-        this.wallMillis = wallMillis;
     }
 
     /** Takes a snapshot with all commands up to a position, and uploads it. */
@@ -96,7 +92,7 @@ final class SnapshotUpload {
 
     private SnapshotIndex upload(StateFiles state) throws IOException {
         SnapshotName name =
-                new SnapshotName(state.position(), wallMillis.getAsLong(), origin.node().value());
+                new SnapshotName(state.position(), subject.nowMillis(), origin.node().value());
         pace.begin();
         List<SnapshotIndex.File> files = new ArrayList<>();
         for (StateFiles.File file : state.files()) {
@@ -109,9 +105,9 @@ final class SnapshotUpload {
                                             settings.recipients().toString())
                                     .getBytes(StandardCharsets.UTF_8));
             if (!stored.containsKey(id)) {
-                Parts parts = new Parts(state.position());
-                file.content().writeTo(parts);
-                stored.put(id, new SnapshotIndex.File(file.name(), id, parts.finish()));
+                stored.put(
+                        id,
+                        new SnapshotIndex.File(file.name(), id, upload(file, state.position())));
             }
             files.add(Objects.requireNonNull(stored.get(id)));
         }
@@ -120,6 +116,23 @@ final class SnapshotUpload {
         requireNoOtherSnapshot();
         archive.put(index);
         return index;
+    }
+
+    /** No later attempt can use a part of an incomplete file, so a failure deletes them. */
+    private List<SnapshotIndex.Part> upload(StateFiles.File file, long position)
+            throws IOException {
+        Parts parts = new Parts(position);
+        try {
+            file.content().writeTo(parts);
+            return parts.finish();
+        } catch (IOException e) {
+            try {
+                archive.delete(parts.uploaded.stream().map(SnapshotIndex.Part::path).toList());
+            } catch (IOException leftForRetention) {
+                e.addSuppressed(leftForRetention);
+            }
+            throw e;
+        }
     }
 
     private void requireNoOtherSnapshot() throws IOException {
@@ -131,7 +144,7 @@ final class SnapshotUpload {
     /** Cuts a file into parts, and uploads each when it is full. */
     private final class Parts extends OutputStream {
         private final long position;
-        private final List<SnapshotIndex.Part> parts = new ArrayList<>();
+        private final List<SnapshotIndex.Part> uploaded = new ArrayList<>();
         private final ByteArrayOutputStream next = new ByteArrayOutputStream();
 
         Parts(long position) {
@@ -163,7 +176,7 @@ final class SnapshotUpload {
             SnapshotIndex.Part part =
                     archive.putPart(
                             position, Bytes.wrap(next.toByteArray()), settings.recipients());
-            parts.add(part);
+            uploaded.add(part);
             uploadedBytes += part.size();
             next.reset();
         }
@@ -172,7 +185,7 @@ final class SnapshotUpload {
             if (next.size() > 0) {
                 uploadNext();
             }
-            return List.copyOf(parts);
+            return List.copyOf(uploaded);
         }
     }
 }

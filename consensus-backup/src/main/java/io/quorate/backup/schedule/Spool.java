@@ -61,7 +61,7 @@ final class Spool {
     private volatile long needed;
 
     private final AtomicLong bytes = new AtomicLong();
-    private boolean hasDropped;
+    private volatile @Nullable String dropReason;
 
     /** Where the last batch has ended. For the reader only. */
     private @Nullable Extent lastRead;
@@ -113,6 +113,11 @@ final class Spool {
     /** Does not block. */
     long bytes() {
         return bytes.get();
+    }
+
+    /** Why commands were dropped since the last were released, if any were. Does not block. */
+    Optional<String> dropReason() {
+        return Optional.ofNullable(dropReason);
     }
 
     /** Notes that the replica has a state at this position, whose commands it may not have seen. */
@@ -290,7 +295,7 @@ final class Spool {
         if (isClosed || files.isEmpty() || rewoundTo.get() < position) {
             return;
         }
-        hasDropped = false;
+        dropReason = null;
         try {
             if (needed <= position && files.getLast().size() > IDLE_BYTES_MAX) {
                 beginFile().flush();
@@ -304,8 +309,8 @@ final class Spool {
     }
 
     private synchronized void drop(@Nullable SpoolFile file, String reason) {
-        if (!hasDropped && !isClosed) {
-            hasDropped = true;
+        if (dropReason == null && !isClosed) {
+            dropReason = reason;
             LOG.warn("commands that wait for the backups are dropped from {}: {}", folder, reason);
         }
         if (file != null) {

@@ -47,7 +47,7 @@ class BackupSimulationTest extends BackupRig {
             node.lags = false;
             restart(node);
         }
-        cluster.run(60);
+        cluster.run(80);
         cluster.pass(6);
         cluster.assertRestores(RestorePoint.LATEST);
         assertThat(cluster.verify().problems()).isEmpty();

@@ -170,6 +170,8 @@ final class Cluster {
         final int id;
         final SortedMap<Long, Bytes> digests = new TreeMap<>();
         boolean lags;
+        boolean hasBadFile;
+        long ownClockError;
         GroupBackup backup;
         Journal state;
         String storage = "first";
@@ -205,7 +207,7 @@ final class Cluster {
                             settings,
                             store,
                             Spool.open(spool(), () -> storage, space),
-                            () -> nowMillis);
+                            () -> nowMillis + ownClockError);
             recorded =
                     backup.record(
                             state,
@@ -259,8 +261,8 @@ final class Cluster {
         void tick() {
             if (isUp && !isTicking) {
                 isTicking = true;
-                backup.uploadLog();
                 backup.uploadSnapshot();
+                backup.uploadLog();
                 isTicking = false;
             }
         }
@@ -296,8 +298,24 @@ final class Cluster {
         }
 
         @Override
+        public long nowMillis() {
+            return nowMillis;
+        }
+
+        @Override
         public StateFiles snapshot(long position) {
-            return state.files(id);
+            StateFiles.Content bad =
+                    out -> {
+                        out.write(new byte[Archive.OBJECT_BYTES]);
+                        throw new IOException("its checksum is wrong");
+                    };
+            return hasBadFile
+                    ? new StateFiles(
+                            position,
+                            "",
+                            List.of(new StateFiles.File("state", "bad", bad)),
+                            () -> {})
+                    : state.files(id);
         }
 
         @Override

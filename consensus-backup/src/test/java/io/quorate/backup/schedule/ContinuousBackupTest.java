@@ -3,9 +3,11 @@ package io.quorate.backup.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.LogName;
 import io.quorate.backup.archive.SnapshotName;
+import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.runtime.backup.RestorePoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +30,7 @@ class ContinuousBackupTest extends BackupRig {
     void theLogFollowsWithinASecondAndNothingIsStoredInTheClear() throws IOException {
         Cluster cluster = cluster();
         cluster.write("secret in the snapshot");
-        cluster.pass(1);
+        cluster.pass(3);
         cluster.write("secret in the log");
         cluster.pass(1);
 
@@ -112,13 +114,15 @@ class ContinuousBackupTest extends BackupRig {
         }
 
         store.isFull = false;
+        assertThat(cluster.node(1).backup.concerns()).hasSize(1);
         cluster.run(5);
         assertThat(cluster.node(1).backup.status().position()).isEqualTo(3);
         assertThat(cluster.node(1).backup.status().age()).isGreaterThan(Duration.ofSeconds(30));
         assertThatThrownBy(() -> cluster.restore(RestorePoint.LATEST))
                 .hasMessageContaining("--at 3");
 
-        cluster.run(30);
+        cluster.pass(300);
+        cluster.run(1);
         assertThat(cluster.ranges()).hasSize(2);
         cluster.assertRestores(RestorePoint.LATEST);
         cluster.assertRestores(new RestorePoint.Position(3));
@@ -140,10 +144,15 @@ class ContinuousBackupTest extends BackupRig {
         Files.delete(cluster.node(1).spool());
         Files.createFile(cluster.node(1).spool());
         store.isAway = false;
-        cluster.run(20);
+        cluster.run(400);
         cluster.pass(11);
 
-        assertThat(cluster.node(1).state.commands).hasSize(25);
+        assertThat(cluster.node(1).state.commands).hasSize(405);
+        assertThat(cluster.node(1).backup.concerns())
+                .singleElement()
+                .asString()
+                .contains("are dropped");
+        assertThat(store.namesWith("/snapshots/")).hasSize(1);
         cluster.assertRestores(RestorePoint.LATEST);
     }
 
@@ -153,7 +162,7 @@ class ContinuousBackupTest extends BackupRig {
         for (int i = 0; i < 200; i++) {
             cluster.write("x".repeat(1_000));
         }
-        cluster.pass(2);
+        cluster.pass(3);
         cluster.elect(2);
         long before = store.putBytes;
         cluster.run(70);
@@ -228,6 +237,44 @@ class ContinuousBackupTest extends BackupRig {
                 .get()
                 .asString()
                 .contains("earlier state");
+    }
+
+    @Test
+    void aClusterThatWasPutBackToBeforeAllObjectsSaysSo() throws IOException {
+        Cluster original = cluster("interval", "5s", "keep", "5s");
+        original.run(50);
+        Cluster earlier = cluster();
+        earlier.nowMillis = original.nowMillis;
+        earlier.run(3);
+        earlier.pass(35);
+
+        assertThat(earlier.node(1).backup.concerns())
+                .singleElement()
+                .asString()
+                .contains("beyond this cluster's log");
+    }
+
+    @Test
+    void aNodeWithAWrongClockDatesItsObjectsByTheOthers() throws IOException {
+        Cluster cluster = cluster("interval", "10s");
+        cluster.node(1).ownClockError = -Duration.ofHours(7).toMillis();
+        cluster.run(5);
+        Instant before = Instant.ofEpochMilli(cluster.nowMillis);
+        cluster.run(20);
+
+        cluster.assertRestores(new RestorePoint.Time(before));
+    }
+
+    @Test
+    void anotherNodeStepsInForOneWhoseUploadsFailMidway() throws IOException {
+        Cluster cluster = cluster("interval", "20s");
+        cluster.run(5);
+        cluster.node(1).hasBadFile = true;
+        cluster.run(60);
+
+        SnapshotSurvey survey = SnapshotSurvey.of(cluster.archive());
+        assertThat(survey.newest().orElseThrow().name().node()).isEqualTo(2);
+        assertThat(survey.parts().values()).noneMatch(size -> size > Archive.OBJECT_BYTES);
     }
 
     @Test

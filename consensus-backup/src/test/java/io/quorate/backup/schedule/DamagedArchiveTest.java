@@ -10,12 +10,14 @@ import io.quorate.backup.archive.SnapshotName;
 import io.quorate.backup.restore.Verifier;
 import io.quorate.runtime.backup.RestorePoint;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +27,8 @@ class DamagedArchiveTest extends BackupRig {
     /** Has snapshots at positions 1 and 6, a digest, and a log object for each of 9 commands. */
     private Cluster filled() throws IOException {
         Cluster cluster = cluster("interval", "5s");
-        cluster.run(1);
+        cluster.write("first");
+        cluster.pass(3);
         cluster.write("digested");
         cluster.node(1)
                 .digests
@@ -145,10 +148,30 @@ class DamagedArchiveTest extends BackupRig {
     }
 
     @Test
+    void whatRetentionDeletesDuringAVerificationIsNoDamage() throws IOException {
+        Cluster cluster = cluster("interval", "5s", "keep", "10s");
+        cluster.run(30);
+        AtomicBoolean hasRun = new AtomicBoolean();
+        Journal slow =
+                new Journal(folder) {
+                    @Override
+                    public void restore(long position, InputStream in) throws IOException {
+                        super.restore(position, in);
+                        cluster.run(hasRun.getAndSet(true) ? 0 : 8);
+                    }
+                };
+
+        assertThat(
+                        new Verifier(cluster.reader(), Optional.of(slow))
+                                .run(Optional.empty())
+                                .problems())
+                .isEmpty();
+    }
+
+    @Test
     void anotherKeyIsToldFromDamage() throws IOException {
         Cluster cluster = cluster("recipients", Identities.generate().recipient());
-        cluster.run(2);
-
+        cluster.run(4);
         assertThatThrownBy(() -> cluster.restore(RestorePoint.LATEST))
                 .hasMessageContaining("is encrypted to another key");
         assertThat(cluster.damage).isEmpty();

@@ -21,6 +21,12 @@ public interface BackupSubject {
      */
     Optional<String> history();
 
+    /**
+     * The time by most of the members' clocks, since 1970, so that one wrong clock dates no backup.
+     * The apply thread calls it too.
+     */
+    long nowMillis();
+
     /** Has the engine take a snapshot with all commands up to an applied position, and opens it. */
     default StateFiles snapshot(long position) throws IOException, InterruptedException {
         return StoredState.take((SwitchableEngine) engine(), position, StateFiles::of);

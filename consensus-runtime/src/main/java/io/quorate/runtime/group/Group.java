@@ -118,6 +118,11 @@ public final class Group implements AutoCloseable {
         public Optional<String> history() {
             return history.get();
         }
+
+        @Override
+        public long nowMillis() {
+            return sessions.orElseThrow().majorityMillis();
+        }
     }
 
     private void watchProgress() {

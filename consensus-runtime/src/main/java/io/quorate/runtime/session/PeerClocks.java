@@ -171,6 +171,10 @@ final class PeerClocks {
         return Math.max(readings.ownMillis(), time.continued());
     }
 
+    long majorityMillis() {
+        return readings.majorityMillis();
+    }
+
     Announcements announcements() {
         return announcements;
     }

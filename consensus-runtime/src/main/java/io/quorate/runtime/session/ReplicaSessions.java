@@ -353,4 +353,11 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         deduplicator.keys().heap().set(0);
         lanes.close();
     }
+
+    /**
+     * As {@link ClockReadings#majorityMillis}. Clocks are compared while commands are submitted.
+     */
+    public long majorityMillis() {
+        return clocks.majorityMillis();
+    }
 }

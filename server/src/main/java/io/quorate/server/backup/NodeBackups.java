@@ -1,5 +1,6 @@
 package io.quorate.server.backup;
 
+import io.micronaut.context.BeanProvider;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.StateMachine;
@@ -7,12 +8,14 @@ import io.quorate.api.support.DurableFiles;
 import io.quorate.api.support.OpenParts;
 import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.program.Programs;
+import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.storage.StateFiles;
+import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
@@ -24,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,11 @@ public final class NodeBackups implements AutoCloseable {
     private static final String SNAPSHOT_FOLDER = "backup-snapshot";
 
     private final NodeConfig config;
+    private final VersionedStore store;
+
+    /** Created after the engine, which needs this bean. */
+    private final BeanProvider<Clocks> clocks;
+
     private final OpenParts parts = new OpenParts();
     private final Optional<BackupScheduler> scheduler;
 
@@ -42,8 +51,10 @@ public final class NodeBackups implements AutoCloseable {
     private volatile @Nullable StateMachine recorded;
     private volatile String storage = "";
 
-    NodeBackups(NodeConfig config) {
+    NodeBackups(NodeConfig config, VersionedStore store, BeanProvider<Clocks> clocks) {
         this.config = config;
+        this.store = store;
+        this.clocks = clocks;
         this.scheduler = BackupConfig.open(config).map(parts::add);
     }
 
@@ -79,11 +90,18 @@ public final class NodeBackups implements AutoCloseable {
                                 .add(
                                         BackupOrigin.ofServer(config.cluster(), config.self()),
                                         () -> id));
-        StateMachine wrapped = added.record(machine, KvCommandCodec::timeOf);
+        StateMachine wrapped = added.record(machine, this::unixTimeOf);
         storage = id;
         backup = added;
         recorded = wrapped;
         return wrapped;
+    }
+
+    private OptionalLong unixTimeOf(Bytes command) {
+        OptionalLong millis = KvCommandCodec.timeOf(command);
+        return millis.isEmpty()
+                ? millis
+                : OptionalLong.of(millis.getAsLong() - store.timeOffset().millis());
     }
 
     /**
@@ -92,14 +110,7 @@ public final class NodeBackups implements AutoCloseable {
      * @param gate empty on a standalone node
      */
     void start(ConsensusEngine engine, Optional<HistoryGate> gate, Digests digests) {
-        backup().ifPresent(
-                        added ->
-                                added.start(
-                                        new Subject(
-                                                engine,
-                                                gate,
-                                                digests,
-                                                new DestructiveRequests(Programs.onClassPath()))));
+        backup().ifPresent(added -> added.start(new Subject(engine, gate, digests)));
     }
 
     Optional<ScheduledBackup> backup() {
@@ -116,17 +127,14 @@ public final class NodeBackups implements AutoCloseable {
         private final ConsensusEngine engine;
         private final Optional<HistoryGate> gate;
         private final Digests digests;
-        private final DestructiveRequests destructive;
+        private final DestructiveRequests destructive =
+                new DestructiveRequests(Programs.onClassPath());
+        private final Clocks time = clocks.get();
 
-        Subject(
-                ConsensusEngine engine,
-                Optional<HistoryGate> gate,
-                Digests digests,
-                DestructiveRequests destructive) {
+        Subject(ConsensusEngine engine, Optional<HistoryGate> gate, Digests digests) {
             this.engine = engine;
             this.gate = gate;
             this.digests = digests;
-            this.destructive = destructive;
         }
 
         @Override
@@ -137,6 +145,11 @@ public final class NodeBackups implements AutoCloseable {
         @Override
         public Optional<String> history() {
             return gate.isPresent() ? gate.get().status().id() : Optional.of(storage);
+        }
+
+        @Override
+        public long nowMillis() {
+            return time.majorityMillis();
         }
 
         @Override

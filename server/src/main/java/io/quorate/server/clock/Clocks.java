@@ -118,6 +118,11 @@ public final class Clocks implements NodeService, StatusPart {
                 });
     }
 
+    /** As {@link ClockReadings#majorityMillis}. */
+    public long majorityMillis() {
+        return readings.majorityMillis();
+    }
+
     private synchronized void record(NodeId peer, long millis) {
         readings.record(peer, millis);
         known.put(peer, millis - monotonicMillis());
