@@ -435,7 +435,7 @@ struct ProgramStatus {
 // What a node knows of the scheduled backups. Each node looks at the store itself.
 struct BackupProgress {
   // A fingerprint of the folder or URL: the same at all nodes that name the same one.
-  1: string location_id
+  1: string settings_id
   // The newest position that can be restored; 0 if none is known.
   2: i64 position
   // For how long the node has had commands that cannot be restored; 0 if it has none.

@@ -2,6 +2,7 @@ package io.quorate.api;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,6 +10,8 @@ import java.util.Optional;
  * replica looks at the store itself, so their figures may differ by a few seconds.
  *
  * @param location the folder or URL of the store
+ * @param keep how far back this replica lets the backups reach
+ * @param recipients the public keys to which it encrypts, sorted
  * @param position the newest position that can be restored; 0 if none is known
  * @param age for how long this replica has had commands that cannot be restored; zero if it has
  *     none
@@ -18,8 +21,15 @@ import java.util.Optional;
  */
 public record BackupStatus(
         String location,
+        Duration keep,
+        List<String> recipients,
         long position,
         Duration age,
         Optional<Instant> snapshotTime,
         long spoolBytes,
-        Optional<String> problem) {}
+        Optional<String> problem) {
+
+    public BackupStatus {
+        recipients = List.copyOf(recipients);
+    }
+}

@@ -38,7 +38,14 @@ class BackupMetersTest {
     private static BackupStatus group(
             int ageSeconds, Optional<Instant> snapshot, Optional<String> problem) {
         return new BackupStatus(
-                "folder", 1, Duration.ofSeconds(ageSeconds), snapshot, 100, problem);
+                "folder",
+                Duration.ofDays(7),
+                List.of(),
+                1,
+                Duration.ofSeconds(ageSeconds),
+                snapshot,
+                100,
+                problem);
     }
 
     private List<Double> values() {

@@ -11,7 +11,7 @@ class BackupTextTest {
 
     private static StatusReply.Builder node(int id, long position, long ageMillis) {
         StatusReply.Builder status = StatusReply.newBuilder().setNode(id);
-        status.getBackupBuilder().setLocationId("a").setPosition(position).setAgeMillis(ageMillis);
+        status.getBackupBuilder().setSettingsId("a").setPosition(position).setAgeMillis(ageMillis);
         if (position > 0) {
             status.getBackupBuilder().setSnapshotAgeMillis(7_200_000);
         }
@@ -51,7 +51,7 @@ class BackupTextTest {
         List<StatusReply.Builder> nodes = List.of(node(1, 5, 0), node(2, 5, 0), node(3, 5, 0));
         nodes.forEach(node -> node.getBackupBuilder().setProblem("it fails"));
         nodes.get(1).addConcernsBuilder().setKind("backup");
-        nodes.get(2).getBackupBuilder().setLocationId("b");
+        nodes.get(2).getBackupBuilder().setSettingsId("b");
 
         assertThat(
                         lines(
@@ -62,6 +62,6 @@ class BackupTextTest {
                 .endsWith(
                         "at nodes 1, 3, it fails",
                         "backups are not set up at node 4",
-                        "the folder or url of backups differs: nodes 1, 2 / node 3");
+                        "the store, keep or recipients of backups differ: nodes 1, 2 / node 3");
     }
 }

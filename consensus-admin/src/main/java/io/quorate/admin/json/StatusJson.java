@@ -99,7 +99,7 @@ public final class StatusJson {
     /** The progress of scheduled backups. */
     public static Json backup(BackupProgress backup) {
         return new Json()
-                .put("locationId", backup.getLocationId())
+                .put("settingsId", backup.getSettingsId())
                 .put("position", backup.getPosition())
                 .put("ageMillis", backup.getAgeMillis())
                 .put(

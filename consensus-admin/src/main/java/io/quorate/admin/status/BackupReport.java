@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public final class BackupReport {
     static final String CONCERN = "backup";
 
-    private static final int LOCATION_ID_DIGITS = 8;
+    private static final int SETTINGS_ID_DIGITS = 8;
     private static final Pattern ENDPOINT = Pattern.compile("https?://[^\\s,;)]+");
 
     private BackupReport() {}
@@ -27,7 +27,8 @@ public final class BackupReport {
         String location = backup.location().replaceFirst("/+$", "");
         BackupProgress.Builder progress =
                 status.getBackupBuilder()
-                        .setLocationId(idOf(location))
+                        .setSettingsId(
+                                idOf(location + " " + backup.keep() + " " + backup.recipients()))
                         .setPosition(backup.position())
                         .setAgeMillis(backup.age().toMillis())
                         .setSpoolBytes(backup.spoolBytes())
@@ -43,11 +44,11 @@ public final class BackupReport {
         }
     }
 
-    private static String idOf(String location) {
+    private static String idOf(String settings) {
         return Hashing.sha256()
-                .hashString(location, StandardCharsets.UTF_8)
+                .hashString(settings, StandardCharsets.UTF_8)
                 .toString()
-                .substring(0, LOCATION_ID_DIGITS);
+                .substring(0, SETTINGS_ID_DIGITS);
     }
 
     /** A folder without a slash stays, since its name may be any word of the text. */

@@ -42,9 +42,11 @@ public record BackupSummary(BackupProgress progress, List<String> notes) {
                 .forEach((problem, names) -> notes.add("at " + names + ", " + problem));
         named(nodes, node -> node.hasBackup() ? "" : "backups are not set up")
                 .forEach((lack, names) -> notes.add(lack + " at " + names));
-        Collection<String> places = named(nodes, node -> node.getBackup().getLocationId()).values();
-        if (places.size() > 1) {
-            notes.add("the folder or url of backups differs: " + String.join(" / ", places));
+        Collection<String> alike = named(nodes, node -> node.getBackup().getSettingsId()).values();
+        if (alike.size() > 1) {
+            notes.add(
+                    "the store, keep or recipients of backups differ: "
+                            + String.join(" / ", alike));
         }
         return List.copyOf(notes);
     }

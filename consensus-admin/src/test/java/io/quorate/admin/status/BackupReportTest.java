@@ -8,6 +8,7 @@ import io.quorate.api.Concern;
 import io.quorate.kv.v1.StatusReply;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,14 @@ class BackupReportTest {
         BackupReport.addTo(
                 status,
                 new BackupStatus(
-                        location, 7, Duration.ofSeconds(2), snapshot, 90, Optional.of(problem)),
+                        location,
+                        Duration.ofDays(7),
+                        List.of("age1"),
+                        7,
+                        Duration.ofSeconds(2),
+                        snapshot,
+                        90,
+                        Optional.of(problem)),
                 NOW);
         return status.build();
     }
@@ -39,10 +47,10 @@ class BackupReportTest {
         assertThat(status.toString()).doesNotContain("private");
         assertThat(status.getBackup().getProblem())
                 .matches("cannot list <(url|folder)>/log: <endpoint> denies");
-        assertThat(status.getBackup().getLocationId())
-                .isEqualTo(status(location, Optional.empty(), "").getBackup().getLocationId())
+        assertThat(status.getBackup().getSettingsId())
+                .isEqualTo(status(location, Optional.empty(), "").getBackup().getSettingsId())
                 .isNotEqualTo(
-                        status(location + "2", Optional.empty(), "").getBackup().getLocationId());
+                        status(location + "2", Optional.empty(), "").getBackup().getSettingsId());
     }
 
     @Test

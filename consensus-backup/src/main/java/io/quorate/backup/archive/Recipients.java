@@ -57,6 +57,11 @@ public final class Recipients {
         return new Recipients(keys);
     }
 
+    /** Sorted. */
+    public List<String> keys() {
+        return keys;
+    }
+
     private List<RecipientStanzaWriter> writers() throws GeneralSecurityException {
         List<RecipientStanzaWriter> writers = new ArrayList<>();
         for (String key : keys) {

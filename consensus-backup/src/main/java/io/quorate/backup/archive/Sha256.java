@@ -1,6 +1,6 @@
 package io.quorate.backup.archive;
 
-import io.quorate.runtime.storage.StateFiles;
+import io.quorate.runtime.support.StateFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *   sha256 OF-ALL-ABOVE
  * </pre>
  *
- * @param format as {@link io.quorate.runtime.storage.StateFiles#format}
+ * @param format as {@link io.quorate.runtime.support.StateFiles#format}
  */
 public record SnapshotIndex(
         SnapshotName name, BackupOrigin origin, String engine, String format, List<File> files) {

@@ -183,6 +183,8 @@ final class GroupBackup {
         Frontier reached = frontier;
         return new BackupStatus(
                 settings.location(),
+                Duration.ofMillis(settings.keepMillis()),
+                settings.recipients().keys(),
                 reached.position(),
                 Duration.ofMillis(
                         reached.ageMillis(isForked ? Long.MAX_VALUE : spool.needed(), nowMillis())),
@@ -208,9 +210,7 @@ final class GroupBackup {
         String remedy =
                 isForked
                         ? "stop the copy; then give this cluster another folder or url for its backups, and restart its nodes"
-                        : "check the store "
-                                + settings.location()
-                                + ", the node's access to it, and the node's disk";
+                        : "check the store, the node's access to it, and the node's disk";
         return lasting.map(Failure::problem).or(() -> otherProblem(now)).stream()
                 .map(
                         problem ->

@@ -8,7 +8,7 @@ import io.quorate.backup.archive.SnapshotName;
 import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSubject;
-import io.quorate.runtime.storage.StateFiles;
+import io.quorate.runtime.support.StateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

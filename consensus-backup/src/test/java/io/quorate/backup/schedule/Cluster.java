@@ -24,7 +24,7 @@ import io.quorate.backup.restore.Verifier;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.RestorePoint;
-import io.quorate.runtime.storage.StateFiles;
+import io.quorate.runtime.support.StateFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

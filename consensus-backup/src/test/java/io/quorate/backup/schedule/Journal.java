@@ -7,7 +7,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
-import io.quorate.runtime.storage.StateFiles;
+import io.quorate.runtime.support.StateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

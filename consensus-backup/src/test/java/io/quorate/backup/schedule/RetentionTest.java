@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.backup.archive.SnapshotIndex;
-import io.quorate.backup.archive.SnapshotName;
 import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.runtime.backup.RestorePoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -69,17 +69,19 @@ class RetentionTest extends BackupRig {
     void aSlowUploadIsNotCompletedWithPartsThatOthersHaveDeleted() throws IOException {
         Cluster cluster = cluster("interval", "5s", "keep", "5s");
         cluster.run(50);
+        List<String> later = new ArrayList<>();
         store.beforeChange =
                 name -> {
                     if (name.contains("/parts/") && !store.objects.containsKey(name)) {
                         store.beforeChange = any -> {};
                         cluster.elect(2);
                         cluster.run(60);
+                        store.beforeChange = later::add;
                     }
                 };
         cluster.run(7);
 
-        assertThat(cluster.archive().snapshots()).extracting(SnapshotName::node).containsOnly(2);
+        assertThat(later).isNotEmpty().noneMatch(name -> name.endsWith("-1.txt"));
         assertThat(SnapshotSurvey.of(cluster.archive()).damage()).isEmpty();
     }
 

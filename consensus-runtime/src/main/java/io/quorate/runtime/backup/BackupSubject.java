@@ -3,7 +3,8 @@ package io.quorate.runtime.backup;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.runtime.generation.SwitchableEngine;
-import io.quorate.runtime.storage.StateFiles;
+import io.quorate.runtime.storage.SnapshotFiles;
+import io.quorate.runtime.support.StateFiles;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +30,7 @@ public interface BackupSubject {
 
     /** Has the engine take a snapshot with all commands up to an applied position, and opens it. */
     default StateFiles snapshot(long position) throws IOException, InterruptedException {
-        return StoredState.take((SwitchableEngine) engine(), position, StateFiles::of);
+        return StoredState.take((SwitchableEngine) engine(), position, SnapshotFiles::of);
     }
 
     /** The requests in a command that delete or replace much at once, as lines for operators. */

@@ -5,6 +5,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.storage.SnapshotFormat.FileName;
+import io.quorate.runtime.support.StateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
@@ -391,7 +392,7 @@ final class FileSnapshotStore implements SnapshotStore {
             snapshot.release();
             return Optional.empty();
         }
-        return Optional.of(StateFiles.ofCheckpoint(this, snapshot));
+        return Optional.of(SnapshotFiles.ofCheckpoint(this, snapshot));
     }
 
     /** Retains a snapshot, and opens its file. */

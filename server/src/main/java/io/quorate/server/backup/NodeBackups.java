@@ -12,9 +12,10 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
+import io.quorate.runtime.backup.LinkedSnapshot;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.history.HistoryGate;
-import io.quorate.runtime.storage.StateFiles;
+import io.quorate.runtime.support.StateFiles;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
@@ -156,7 +157,7 @@ public final class NodeBackups implements AutoCloseable {
         public StateFiles snapshot(long position) throws IOException, InterruptedException {
             return gate.isPresent()
                     ? BackupSubject.super.snapshot(position)
-                    : StateFiles.keep(
+                    : LinkedSnapshot.keep(
                             Objects.requireNonNull(recorded).prepareSnapshot(),
                             config.dataDirectory().resolve(SNAPSHOT_FOLDER));
         }
