@@ -9,8 +9,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveRequest;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveResponse;
-import io.quorate.kv.etcd.v3.NotOffered;
 import io.quorate.kv.etcd.v3.RangeResponse;
+import io.quorate.kv.etcd.v3.SnapshotRequest;
 import io.quorate.kv.etcd.v3.SnapshotResponse;
 import java.io.File;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class EtcdSnapshotTest {
     private static EtcdClient.Replies<SnapshotResponse> begin(EtcdClient client) {
         return client.open(
                 "Maintenance/Snapshot",
-                NotOffered.newBuilder(),
+                SnapshotRequest.newBuilder(),
                 SnapshotResponse.getDefaultInstance());
     }
 

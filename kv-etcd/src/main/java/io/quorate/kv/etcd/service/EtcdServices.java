@@ -20,11 +20,11 @@ import io.quorate.kv.etcd.v3.LeaseLeasesRequest;
 import io.quorate.kv.etcd.v3.LeaseRevokeRequest;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveRequest;
 import io.quorate.kv.etcd.v3.LockRequest;
-import io.quorate.kv.etcd.v3.NotOffered;
 import io.quorate.kv.etcd.v3.ProclaimRequest;
 import io.quorate.kv.etcd.v3.PutRequest;
 import io.quorate.kv.etcd.v3.RangeRequest;
 import io.quorate.kv.etcd.v3.ResignRequest;
+import io.quorate.kv.etcd.v3.SnapshotRequest;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import io.quorate.kv.etcd.v3.UnlockRequest;
 import io.quorate.kv.etcd.v3.WatchRequest;
@@ -75,7 +75,10 @@ public final class EtcdServices {
         addLocks(table, new Locks(store));
         addElections(table, new Elections(store));
         new NodeMethods(node, store, version, tls).addTo(table);
-        table.add("Maintenance/Snapshot", NotOffered.getDefaultInstance(), "maintenance/snapshot")
+        table.add(
+                        "Maintenance/Snapshot",
+                        SnapshotRequest.getDefaultInstance(),
+                        "maintenance/snapshot")
                 .waits((call, guard) -> new SnapshotCall(call, guard, longCalls, node));
         new AuthMethods(store, access).addTo(table);
         UnofferedMethods.addTo(table);
