@@ -1,5 +1,7 @@
 package io.quorate.kv.resp.program;
 
+import static io.quorate.kv.program.BatchProgram.quote;
+
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.data.Reporter;
@@ -8,7 +10,6 @@ import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * may name one that then did nothing, such as a transaction whose WATCH failed.
  */
 final class DestructiveRequests {
-
-    private static final int KEY_BYTES_SHOWN = 64;
 
     /** The parts of a script's request before its keys: the command, the script and a number. */
     private static final int SCRIPT_WORDS = 3;
@@ -136,17 +135,6 @@ final class DestructiveRequests {
                             + " in database "
                             + firstDeletion.database());
         }
-    }
-
-    /** The start of a key, in printable ASCII. */
-    private static String quote(Bytes key) {
-        StringBuilder text = new StringBuilder("'");
-        for (byte each : key.slice(0, Math.min(key.size(), KEY_BYTES_SHOWN)).toByteArray()) {
-            boolean isPlain = each >= ' ' && each <= '~' && each != '\'' && each != '\\';
-            text.append(
-                    isPlain ? Character.toString(each) : "\\x" + HexFormat.of().toHexDigits(each));
-        }
-        return text + (key.size() > KEY_BYTES_SHOWN ? "...'" : "'");
     }
 
     /** The commands that are looked for in a script's request. */
