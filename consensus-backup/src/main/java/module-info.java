@@ -5,6 +5,7 @@ module io.quorate.backup {
     requires com.exceptionfactory.jagged;
     requires com.exceptionfactory.jagged.framework;
     requires com.exceptionfactory.jagged.x25519;
+    requires java.management;
     requires org.slf4j;
     requires static transitive org.jspecify;
 

@@ -167,8 +167,7 @@ final class GroupBackup {
             Archive archive = new Archive(store, id);
             frontier = new Frontier(nowMillis());
             UploadPace pace =
-                    new UploadPace(
-                            settings.bytesPerSecond(), spool.space(), () -> isClosed || isForked);
+                    new UploadPace(settings.bytesPerSecond(), spool, () -> isClosed || isForked);
             SnapshotUpload upload = new SnapshotUpload(archive, origin, settings, replica, pace);
             uploads =
                     new Uploads(

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -25,17 +26,23 @@ final class SnapshotSchedule {
     private static final int POLL_TICKS = 60;
     private static final int DUE_POLL_TICKS = 2;
     private static final int SURVEY_TICKS = 3_600;
-    private static final int RETRY_TICKS_MAX = 300;
 
     /** The least age of the last snapshot before a gap causes another, since gaps may recur. */
     private static final int GAP_TICKS = 300;
 
-    private static final int PATIENCE_TICKS_MIN = 10;
-    private static final int PATIENCE_TICKS_URGENT = 30;
-    private static final int PATIENCE_TICKS_MAX = 600;
+    /** How long a node waits for each one before it in line, at least. */
+    private static final int PATIENCE_TICKS = 15;
 
-    /** The others wait this share of the interval for a snapshot that is due. */
-    private static final int PATIENCE_DIVISOR = 20;
+    private static final int PATIENCE_TICKS_MAX = 900;
+
+    /** A node copies its files before the first part shows, and may copy so many in a tick. */
+    private static final long COPIED_BYTES_PER_TICK = 10 << 20;
+
+    /** For the first snapshot, whose size is unknown. */
+    private static final int FIRST_PATIENCE_TICKS = 100;
+
+    /** After so many failed uploads in a row, a node pauses long enough for another to step in. */
+    private static final int FAILURES_MAX = 3;
 
     private final Archive archive;
     private final BackupSettings settings;
@@ -50,11 +57,14 @@ final class SnapshotSchedule {
     private List<SnapshotName> names = List.of();
     private boolean isNewestDamaged;
 
-    /** The most parts at any poll since a snapshot became due; -1 while none is. */
-    private int parts = -1;
+    /** A hash of the parts' names at the last poll; empty unless a snapshot was due then. */
+    private OptionalInt parts = OptionalInt.empty();
+
+    private long patienceTicks = FIRST_PATIENCE_TICKS;
+    private int failures;
 
     private long lastDigest;
-    private int retryTicks;
+    private long retryTicks;
 
     SnapshotSchedule(
             Archive archive,
@@ -84,7 +94,6 @@ final class SnapshotSchedule {
             return false;
         }
         sincePoll.begin(nowMillis);
-        int failedBefore = retryTicks;
         retryTicks = DUE_POLL_TICKS;
         if (!archive.snapshots().equals(names)
                 || sinceSurvey.isOver(nowMillis, settings.ticks(SURVEY_TICKS))) {
@@ -93,11 +102,13 @@ final class SnapshotSchedule {
         requireNotBehind();
         boolean hasNoEffect = false;
         if (needed == 0 || !isDue(nowMillis)) {
-            parts = -1;
+            parts = OptionalInt.empty();
         } else if (isOwnTurn(nowMillis) && mayWrite) {
             // A failed upload has cost a snapshot, unlike a failed poll.
-            retryTicks = Math.min(RETRY_TICKS_MAX, 2 * Math.max(DUE_POLL_TICKS, failedBefore));
+            retryTicks =
+                    ++failures < FAILURES_MAX ? 2L * DUE_POLL_TICKS : FAILURES_MAX * patienceTicks;
             hasNoEffect = !takeTurn(nowMillis, needed);
+            failures = 0;
         }
         if (mayWrite) {
             uploadDigest(nowMillis);
@@ -113,6 +124,15 @@ final class SnapshotSchedule {
         Optional<SnapshotName> newest = survey.newest().map(SnapshotIndex::name);
         isNewestDamaged = newest.isPresent() && !newest.get().equals(names.get(names.size() - 1));
         frontier.setSnapshot(newest);
+        patienceTicks =
+                survey.newest()
+                        .map(
+                                index ->
+                                        Math.min(
+                                                PATIENCE_TICKS_MAX,
+                                                PATIENCE_TICKS
+                                                        + index.bytes() / COPIED_BYTES_PER_TICK))
+                        .orElse((long) FIRST_PATIENCE_TICKS);
         return survey;
     }
 
@@ -140,13 +160,9 @@ final class SnapshotSchedule {
                 || (frontier.hasGap() && ageMillis >= settings.ticks(GAP_TICKS));
     }
 
-    private boolean isUrgent() {
-        return frontier.snapshot().isEmpty() || frontier.hasGap() || isNewestDamaged;
-    }
-
     private boolean isOwnTurn(long nowMillis) throws IOException {
-        int partsNow = archive.parts().size();
-        if (partsNow > parts) {
+        OptionalInt partsNow = OptionalInt.of(archive.parts().keySet().hashCode());
+        if (!partsNow.equals(parts)) {
             parts = partsNow;
             sinceProgress.begin(nowMillis);
         }
@@ -154,19 +170,8 @@ final class SnapshotSchedule {
         return status.health() == EngineStatus.Health.RUNNING
                 && status.leader().isPresent()
                 && status.applied() >= newestPosition()
-                && sinceProgress.isOver(nowMillis, waitMillis(status));
-    }
-
-    private long waitMillis(EngineStatus status) {
-        long patience =
-                isUrgent()
-                        ? settings.ticks(PATIENCE_TICKS_URGENT)
-                        : Math.max(
-                                settings.ticks(PATIENCE_TICKS_MIN),
-                                Math.min(
-                                        settings.ticks(PATIENCE_TICKS_MAX),
-                                        settings.intervalMillis() / PATIENCE_DIVISOR));
-        return placeInLine(status) * patience;
+                && sinceProgress.isOver(
+                        nowMillis, placeInLine(status) * settings.ticks(patienceTicks));
     }
 
     /** How many nodes come before this one. */
@@ -189,9 +194,13 @@ final class SnapshotSchedule {
         SnapshotSurvey before = survey(nowMillis);
         // Also first, since a full store takes no snapshot.
         retention.apply(before, nowMillis);
-        upload.run(survey(nowMillis), needed);
+        try {
+            upload.run(survey(nowMillis), needed);
+        } finally {
+            sincePoll.begin(subject.nowMillis());
+        }
         retention.apply(survey(nowMillis), nowMillis);
-        parts = -1;
+        parts = OptionalInt.empty();
         return !before.names().containsAll(names);
     }
 

@@ -270,6 +270,8 @@ class ContinuousBackupTest extends BackupRig {
         Cluster cluster = cluster("interval", "20s");
         cluster.run(5);
         cluster.node(1).hasBadFile = true;
+        // The others look at the archive while a part of a failing upload is in it.
+        store.beforeChange = name -> cluster.pass(store.objects.containsKey(name) ? 2 : 0);
         cluster.run(60);
 
         SnapshotSurvey survey = SnapshotSurvey.of(cluster.archive());
