@@ -198,7 +198,7 @@ class ScheduledBackupTest {
         assertThat(cluster("backup", "verify", store).out())
                 .contains(
                         "compared 3 digests",
-                        "ac7185aadb08b76bb2887d1ecd05f5a794ff15ee833ddd45b5f7b6af7e2427ff",
+                        "c0624bc3d3b1ea5134dc5d974a7196cda12e2077b40fa38d9b730cb4fd3e7825",
                         "intact");
         assertThat(cluster("backup", "list", store).out()).contains("--at 16", "FLUSHALL");
     }

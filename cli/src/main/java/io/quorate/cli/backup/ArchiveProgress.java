@@ -33,6 +33,10 @@ public final class ArchiveProgress implements ArchiveReader.Listener, AutoClosea
         }
     }
 
+    boolean hasWarned() {
+        return !damage.isEmpty();
+    }
+
     @Override
     public void close() {
         line.clear();

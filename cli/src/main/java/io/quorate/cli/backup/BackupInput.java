@@ -30,15 +30,17 @@ public final class BackupInput {
      * @param scratch takes a copy of a pipe, since a backup is read more than once
      */
     public static BackupFile open(String name, Path scratch, PrintWriter err) throws IOException {
-        Path file = Path.of(name);
-        if (isPipe(name)) {
-            file = scratch.resolve("input");
-            try (InputStream in =
-                    name.equals("-") ? System.in : Files.newInputStream(Path.of(name))) {
-                Files.copy(in, file);
-            }
+        if (!isPipe(name)) {
+            return open(Path.of(name), err);
         }
-        return open(file, err);
+        Path copy = scratch.resolve("input");
+        try (InputStream in = name.equals("-") ? System.in : Files.newInputStream(Path.of(name))) {
+            Files.copy(in, copy);
+            return open(copy, err);
+        } catch (IOException e) {
+            throw new IOException(
+                    String.valueOf(e.getMessage()).replace(copy.toString(), "the piped backup"), e);
+        }
     }
 
     public static BackupFile open(Path file, PrintWriter err) throws IOException {

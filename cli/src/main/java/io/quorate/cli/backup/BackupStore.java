@@ -45,7 +45,7 @@ public record BackupStore(String location, ObjectStore store) implements AutoClo
         if (all.isEmpty()) {
             throw new IOException(
                     location
-                            + " has no backups; name the folder or url that the nodes' config has");
+                            + " has no backups; name the folder or url that the nodes' config has, and none below it");
         }
         List<ArchiveId> matching =
                 all.stream()

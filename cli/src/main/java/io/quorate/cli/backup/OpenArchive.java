@@ -40,6 +40,11 @@ public final class OpenArchive implements AutoCloseable {
         return reader;
     }
 
+    /** Whether an object was missing, cut, changed or encrypted to another key. */
+    public boolean hasFoundDamage() {
+        return progress.hasWarned();
+    }
+
     /** Writes the state at a point as a backup. */
     public StateRestore.Result save(RestorePoint point, BackupWriter.Target file)
             throws IOException {

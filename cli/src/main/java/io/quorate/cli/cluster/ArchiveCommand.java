@@ -1,9 +1,12 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.backup.archive.Archive;
 import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.Uses;
+import io.quorate.server.config.Config;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +29,22 @@ abstract class ArchiveCommand extends BaseCommand {
 
     @ParentCommand private ClusterBackupCommand parent = new ClusterBackupCommand();
 
+    private Optional<Config> config = Optional.empty();
+
     final BackupStore store(@Nullable String location) {
-        return options.store(
-                location,
+        config =
                 Optional.ofNullable(configFile)
-                        .map(file -> ConfigFiles.read(file, System.getenv(), List.of(), err())));
+                        .map(file -> ConfigFiles.read(file, System.getenv(), List.of(), err()));
+        return options.store(location, config);
+    }
+
+    /** The one archive that is meant. A store that only the config names is its cluster's. */
+    final Archive archiveIn(BackupStore store, @Nullable String location) throws IOException {
+        String own =
+                config.filter(any -> location == null)
+                        .map(read -> read.values().getOrDefault("cluster.name", ""))
+                        .orElse("");
+        return store.archive(options.of().isEmpty() ? own : options.of(), group());
     }
 
     final OptionalInt group() {

@@ -11,6 +11,8 @@ import io.quorate.runtime.backup.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,16 +33,12 @@ final class BackupFetchCommand extends ArchiveCommand {
             "The state to rebuild: a time, such as 2027-01-31T14:05:09Z, a position, or 'latest'. A time without an offset is this machine's.";
 
     @Parameters(
-            index = "0",
-            paramLabel = "STORE",
-            description = "The folder or URL of scheduled backups.")
-    private String location = "";
-
-    @Parameters(
-            index = "1",
-            paramLabel = "FILE",
-            description = ClusterBackupCommand.FILE_DESCRIPTION)
-    private Path file = Path.of("");
+            arity = "1..2",
+            paramLabel = "[STORE] FILE",
+            hideParamSyntax = true,
+            description =
+                    ArchiveOptions.STORE_DESCRIPTION + " " + ClusterBackupCommand.FILE_DESCRIPTION)
+    private List<String> words = new ArrayList<>();
 
     @Option(
             names = "--at",
@@ -52,10 +50,12 @@ final class BackupFetchCommand extends ArchiveCommand {
 
     @Override
     public Integer call() throws IOException {
+        String location = words.size() > 1 ? words.get(0) : null;
+        Path file = Path.of(words.get(words.size() - 1));
         StateRestore.Result result;
         try (BackupStore store = store(location);
                 BackupOutput output = new BackupOutput(file, out());
-                OpenArchive open = options.open(store.archive(options.of(), group()), err())) {
+                OpenArchive open = options.open(archiveIn(store, location), err())) {
             result = open.save(point, output);
         }
         BackupOrigin origin = result.snapshot().origin();

@@ -6,7 +6,7 @@ import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.LogName;
 import io.quorate.backup.archive.SnapshotIndex;
 import io.quorate.backup.archive.SnapshotSurvey;
-import io.quorate.backup.restore.RestorableRange;
+import io.quorate.backup.restore.Coverage;
 import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.backup.CommandListing;
 import io.quorate.cli.backup.OpenArchive;
@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,12 +65,23 @@ final class BackupListCommand extends ArchiveCommand {
             description = "Only commands up to this time or position.")
     private RestorePoint until = RestorePoint.LATEST;
 
+    /** Whether objects with commands could not be read. */
+    private boolean isIncomplete;
+
     /** What one archive holds. */
     private record Contents(
             ArchiveId id,
             SnapshotSurvey survey,
-            List<RestorableRange> ranges,
-            Optional<List<CommandListing.Line>> commands) {}
+            Coverage coverage,
+            Optional<List<CommandListing.Line>> commands) {
+
+        List<String> problems() {
+            return Stream.concat(
+                            survey.damage().stream(),
+                            coverage.gapsAfter(0, System.currentTimeMillis()).stream())
+                    .toList();
+        }
+    }
 
     @Override
     public Integer call() throws IOException {
@@ -81,14 +93,16 @@ final class BackupListCommand extends ArchiveCommand {
                         new Contents(
                                 archive.id(),
                                 survey,
-                                RestorableRange.allIn(archive, survey),
+                                Coverage.of(archive, survey),
                                 commandsIn(archive, survey)));
             }
         }
         report(
-                new Json().put("backups", all.stream().map(BackupListCommand::json).toList()),
+                new Json()
+                        .put("backups", all.stream().map(BackupListCommand::json).toList())
+                        .put("complete", !isIncomplete),
                 () -> all.forEach(this::print));
-        return ExitCode.DONE;
+        return isIncomplete ? ExitCode.FAILED : ExitCode.DONE;
     }
 
     /** Empty if there may be some, but no key is given. */
@@ -105,17 +119,19 @@ final class BackupListCommand extends ArchiveCommand {
             return Optional.empty();
         }
         try (OpenArchive open = options.open(archive, err())) {
-            return Optional.of(listing.read(open.reader(), objects));
+            List<CommandListing.Line> lines = listing.read(open.reader(), objects);
+            isIncomplete |= open.hasFoundDamage();
+            return Optional.of(lines);
         }
     }
 
     private void print(Contents contents) {
         out().println(contents.id());
-        contents.ranges().forEach(range -> out().println(text(range)));
-        if (contents.ranges().isEmpty()) {
+        contents.coverage().ranges().forEach(range -> out().println(text(range)));
+        if (contents.coverage().ranges().isEmpty()) {
             out().println("nothing can be restored: there is no complete snapshot");
         }
-        contents.survey().damage().forEach(damage -> Warning.print(err(), damage));
+        contents.problems().forEach(problem -> Warning.print(err(), problem));
         out().println();
         Table snapshots = new Table("SNAPSHOT", "POSITION", "NODE", "ENGINE", "BYTES");
         for (SnapshotIndex index : contents.survey().complete()) {
@@ -130,11 +146,15 @@ final class BackupListCommand extends ArchiveCommand {
         out().println();
         contents.commands()
                 .ifPresentOrElse(
-                        this::print,
+                        lines -> print(lines, contents.coverage()),
                         () -> out().println("it has destructive commands; --identity lists them"));
     }
 
-    private void print(List<CommandListing.Line> lines) {
+    private void print(List<CommandListing.Line> lines, Coverage coverage) {
+        if (lines.isEmpty() && isIncomplete) {
+            out().println("its commands cannot be read; check the key");
+            return;
+        }
         if (lines.isEmpty()) {
             out().println(listsAll ? "no commands" : "no command is known to be destructive");
             return;
@@ -145,12 +165,14 @@ final class BackupListCommand extends ArchiveCommand {
                         table.row(
                                 Instant.ofEpochMilli(line.timeMillis()),
                                 line.position(),
-                                "--at " + (line.position() - 1),
+                                coverage.has(line.position() - 1)
+                                        ? "--at " + (line.position() - 1)
+                                        : "not restorable",
                                 line.text()));
         table.print(out(), "UNDO WITH");
     }
 
-    static String text(RestorableRange range) {
+    static String text(Coverage.Range range) {
         return "restorable from %s (position %s) to %s (position %s)"
                 .formatted(
                         Instant.ofEpochMilli(range.firstMillis()),
@@ -159,7 +181,7 @@ final class BackupListCommand extends ArchiveCommand {
                         range.lastPosition());
     }
 
-    static Json json(RestorableRange range) {
+    static Json json(Coverage.Range range) {
         return new Json()
                 .put("firstPosition", range.firstPosition())
                 .put("firstTimeMillis", range.firstMillis())
@@ -173,13 +195,15 @@ final class BackupListCommand extends ArchiveCommand {
                         .put("of", contents.id().toString())
                         .put(
                                 "ranges",
-                                contents.ranges().stream().map(BackupListCommand::json).toList())
+                                contents.coverage().ranges().stream()
+                                        .map(BackupListCommand::json)
+                                        .toList())
                         .put(
                                 "snapshots",
                                 contents.survey().complete().stream()
                                         .map(BackupListCommand::json)
                                         .toList())
-                        .put("problems", contents.survey().damage());
+                        .put("problems", contents.problems());
         contents.commands()
                 .ifPresent(
                         lines ->

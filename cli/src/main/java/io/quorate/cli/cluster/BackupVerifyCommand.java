@@ -5,7 +5,7 @@ import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.Sha256;
 import io.quorate.backup.archive.SnapshotSurvey;
-import io.quorate.backup.restore.RestorableRange;
+import io.quorate.backup.restore.Coverage;
 import io.quorate.backup.restore.Verifier;
 import io.quorate.cli.backup.BackupInput;
 import io.quorate.cli.backup.BackupStore;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Proves that scheduled backups can be restored. It exits with 1, and names each object that is missing, cut or changed.",
+            "Proves that scheduled backups can be restored. It exits with 1, and names each object that is missing, cut or changed, and each gap.",
             "It reads every object, restores the oldest snapshot into a scratch folder, and replays the log. On the way it compares"
                     + " the digest of that state with each later snapshot, and with digests of the running cluster.",
             "An application's objects are checked, but its commands are not applied. A file of 'quorate cluster backup' can be verified too."
@@ -70,13 +70,13 @@ final class BackupVerifyCommand extends ArchiveCommand {
             return verifyFile(location);
         }
         try (BackupStore store = store(location)) {
-            Archive archive = store.archive(options.of(), group());
+            Archive archive = archiveIn(store, location);
             Verifier.Report report;
             try (OpenArchive open = options.open(archive, err())) {
                 report = open.verify(Optional.ofNullable(since));
             }
-            print(archive.id(), report, RestorableRange.allIn(archive, SnapshotSurvey.of(archive)));
-            return report.problems().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+            print(archive.id(), report, Coverage.of(archive, SnapshotSurvey.of(archive)).ranges());
+            return report.isIntact() ? ExitCode.DONE : ExitCode.FAILED;
         }
     }
 
@@ -117,22 +117,23 @@ final class BackupVerifyCommand extends ArchiveCommand {
         }
     }
 
-    private void print(ArchiveId id, Verifier.Report report, List<RestorableRange> ranges) {
+    private void print(ArchiveId id, Verifier.Report report, List<Coverage.Range> ranges) {
         Json json =
                 new Json()
                         .put("of", id.toString())
-                        .put("intact", report.problems().isEmpty())
+                        .put("intact", report.isIntact())
                         .put("snapshots", report.snapshots())
                         .put("logObjects", report.logObjects())
                         .put("digestsCompared", report.digestsCompared())
                         .put("ranges", ranges.stream().map(BackupListCommand::json).toList())
+                        .put("gaps", report.gaps())
                         .put("problems", report.problems());
         report.digest()
                 .ifPresent(digest -> json.put("position", report.position()).put("digest", digest));
         report(json, () -> printText(id, report, ranges));
     }
 
-    private void printText(ArchiveId id, Verifier.Report report, List<RestorableRange> ranges) {
+    private void printText(ArchiveId id, Verifier.Report report, List<Coverage.Range> ranges) {
         out().printf(
                         "%s: read %s and %s, and compared %s%n",
                         id,
@@ -147,10 +148,11 @@ final class BackupVerifyCommand extends ArchiveCommand {
                                                 report.position(), digest));
         if (report.problems().isEmpty()) {
             ranges.forEach(range -> out().println(BackupListCommand.text(range)));
-            out().println("intact");
+            out().println(report.isIntact() ? "intact" : "INCOMPLETE:");
         } else {
             out().println("DAMAGED; what lies before a damaged object can still be restored:");
             report.problems().forEach(problem -> out().println("  " + problem));
         }
+        report.gaps().forEach(gap -> out().println("  " + gap));
     }
 }

@@ -179,6 +179,12 @@ class ScheduledBackupsTest {
                 .containsEntry("intact", true)
                 .containsKey("digest");
 
+        String otherKey = directory.resolve("other.key").toString();
+        succeeded(Cli.run("cluster", "backup", "keygen", otherKey));
+        Cli locked = Cli.run("cluster", "backup", "list", store, "--identity", otherKey);
+        assertThat(locked.exit()).isEqualTo(1);
+        assertThat(locked.out()).contains("cannot be read");
+
         SnapshotIndex oldest = snapshots().get(0);
         Path part;
         try (Stream<Path> files = Files.walk(Path.of(store))) {

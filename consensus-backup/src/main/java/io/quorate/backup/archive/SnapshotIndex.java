@@ -19,16 +19,22 @@ import java.util.stream.Stream;
  *
  * <pre>
  *   quorate snapshot 1
- *   NAME server|application CLUSTER GROUP ENGINE FORMAT|-
+ *   NAME server|application CLUSTER GROUP ENGINE FORMAT|- LAST-COMMAND
  *   file NAME ID           for each file, with a URL-encoded name
  *   part NAME SIZE SHA256  for each of its parts, as they are stored
  *   sha256 OF-ALL-ABOVE
  * </pre>
  *
+ * @param lastCommand no command lies after this position and within the snapshot
  * @param format as {@link io.quorate.runtime.support.StateFiles#format}
  */
 public record SnapshotIndex(
-        SnapshotName name, BackupOrigin origin, String engine, String format, List<File> files) {
+        SnapshotName name,
+        long lastCommand,
+        BackupOrigin origin,
+        String engine,
+        String format,
+        List<File> files) {
     private static final String FORMAT = "quorate snapshot 1";
     private static final String APPLICATION = "application";
     private static final String STREAM = "-";
@@ -76,7 +82,8 @@ public record SnapshotIndex(
                 origin.cluster(),
                 origin.group(),
                 engine,
-                format.isEmpty() ? STREAM : format);
+                format.isEmpty() ? STREAM : format,
+                lastCommand);
         for (File file : files) {
             addLine(
                     text,
@@ -147,6 +154,7 @@ public record SnapshotIndex(
                         NodeId.of(name.node()),
                         head[1].equals(APPLICATION),
                         Integer.parseInt(head[3]));
-        return new SnapshotIndex(name, origin, head[4], isStream ? "" : head[5], files);
+        return new SnapshotIndex(
+                name, Long.parseLong(head[6]), origin, head[4], isStream ? "" : head[5], files);
     }
 }

@@ -135,28 +135,37 @@ public final class StateRestore {
         SnapshotIndex snapshot = loadSnapshot(state);
         LogReplay replay = new LogReplay(reader, snapshot.name(), state);
         LogReplay.End end = replay.advanceTo(point);
-        boolean isLatest =
-                end == LogReplay.End.LOG_ENDS
-                        && survey.names().stream()
-                                .allMatch(name -> name.position() <= replay.position());
-        if (end != LogReplay.End.REACHED && (!isLatest || point instanceof RestorePoint.Position)) {
-            throw new IOException(
-                    "%s cannot be restored: %s after position %s, of %s. Restore with --at %s, or see 'quorate cluster backup list'"
-                            .formatted(
-                                    point,
-                                    isLatest
-                                            ? "the backups end"
-                                            : "commands are missing or damaged",
-                                    replay.position(),
-                                    Instant.ofEpochMilli(replay.timeMillis()),
-                                    replay.position()));
+        long position = replay.position();
+        // Later snapshots of the same state show that nothing was written in between.
+        List<SnapshotName> same =
+                survey.readable().stream()
+                        .filter(index -> index.lastCommand() <= position)
+                        .map(SnapshotIndex::name)
+                        .toList();
+        if (end == LogReplay.End.REACHED
+                || (end == LogReplay.End.LOG_ENDS
+                        && same.stream()
+                                .anyMatch(
+                                        name ->
+                                                !point.includes(
+                                                        name.position() + 1, name.timeMillis())))) {
+            return new Result(snapshot, position, replay.timeMillis(), false);
         }
-        // A later snapshot of the same state shows that nothing was written in between.
-        boolean isConfirmed =
-                survey.names().stream()
-                        .anyMatch(name -> !point.includes(name.position(), name.timeMillis()));
-        return new Result(
-                snapshot, replay.position(), replay.timeMillis(), isLatest && !isConfirmed);
+        String reached =
+                "position %s, of %s".formatted(position, Instant.ofEpochMilli(replay.timeMillis()));
+        if (end == LogReplay.End.GAP
+                || survey.names().stream()
+                        .anyMatch(name -> name.position() > position && !same.contains(name))) {
+            throw new IOException(
+                    "%s cannot be restored: commands are missing or damaged after %s. Restore with --at %s, or see 'quorate cluster backup list'"
+                            .formatted(point, reached, position));
+        }
+        if (point instanceof RestorePoint.Position) {
+            throw new IOException(
+                    "%s cannot be restored: the backups end after %s. A plain number is a position, not a time"
+                            .formatted(point, reached));
+        }
+        return new Result(snapshot, position, replay.timeMillis(), true);
     }
 
     private SnapshotIndex loadSnapshot(StateMachine state) throws IOException {

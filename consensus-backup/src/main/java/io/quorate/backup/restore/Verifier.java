@@ -37,6 +37,7 @@ public final class Verifier {
      *
      * @param position that of the last state that was restored or replayed; 0 if there is none
      * @param digest the SHA-256 of that state; empty without a state machine
+     * @param gaps where the log lacks commands, be it by damage or by an outage
      * @param problems the objects that are missing, cut or changed, and the digests that differ
      */
     public record Report(
@@ -45,7 +46,13 @@ public final class Verifier {
             int digestsCompared,
             long position,
             Optional<String> digest,
-            List<String> problems) {}
+            List<String> gaps,
+            List<String> problems) {
+
+        public boolean isIntact() {
+            return gaps.isEmpty() && problems.isEmpty();
+        }
+    }
 
     /** Finds the position in the name of a missing object. */
     private static final Pattern MISSING = Pattern.compile("/([0-8]\\d{18})[^/]* is missing$");
@@ -83,7 +90,7 @@ public final class Verifier {
         List<SnapshotIndex> snapshots = snapshotsSince(survey.readable(), since);
         if (snapshots.isEmpty()) {
             problems.add(reader.archive().id() + " has no snapshot");
-            return new Report(0, 0, 0, 0, Optional.empty(), List.copyOf(problems));
+            return new Report(0, 0, 0, 0, Optional.empty(), List.of(), List.copyOf(problems));
         }
         List<LogName> log = new ArrayList<>();
         reader.archive().listLog(snapshots.get(0).name().position() + 1, log::add);
@@ -230,6 +237,8 @@ public final class Verifier {
                 compared,
                 replay == null ? 0 : replay.position(),
                 replay == null ? Optional.empty() : Optional.of(digest()),
+                Coverage.of(reader.archive(), SnapshotSurvey.of(reader.archive()))
+                        .gapsAfter(snapshots.get(0).name().position(), System.currentTimeMillis()),
                 List.copyOf(problems));
     }
 

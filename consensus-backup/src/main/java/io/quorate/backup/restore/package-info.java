@@ -1,5 +1,5 @@
 /**
- * Reads an archive: {@link io.quorate.backup.restore.RestorableRange} says what it holds, {@link
+ * Reads an archive: {@link io.quorate.backup.restore.Coverage} says what it holds, {@link
  * io.quorate.backup.restore.StateRestore} rebuilds a state, and {@link
  * io.quorate.backup.restore.Verifier} checks all of it. Internal.
  */

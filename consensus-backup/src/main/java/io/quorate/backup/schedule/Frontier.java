@@ -39,11 +39,17 @@ final class Frontier {
         }
         long from = newest.map(SnapshotName::position).orElse(0L);
         if (snapshot == null || from < snapshot.position() || from > position) {
-            position = from;
-            positionMillis = newest.map(SnapshotName::timeMillis).orElse(0L);
+            snapshot = newest.orElse(null);
+            restart();
         }
         snapshot = newest.orElse(null);
         hasGap = false;
+    }
+
+    /** Forgets the log, so that the next {@link #update} looks at it again. */
+    synchronized void restart() {
+        position = snapshot().map(SnapshotName::position).orElse(0L);
+        positionMillis = snapshot().map(SnapshotName::timeMillis).orElse(0L);
     }
 
     synchronized Optional<SnapshotName> snapshot() {

@@ -168,7 +168,8 @@ final class GroupBackup {
             frontier = new Frontier(nowMillis());
             UploadPace pace =
                     new UploadPace(settings.bytesPerSecond(), spool, () -> isClosed || isForked);
-            SnapshotUpload upload = new SnapshotUpload(archive, origin, settings, replica, pace);
+            SnapshotUpload upload =
+                    new SnapshotUpload(archive, origin, settings, replica, pace, spool);
             uploads =
                     new Uploads(
                             id,
@@ -227,6 +228,12 @@ final class GroupBackup {
             return Optional.of("commands that wait for the backups are dropped: " + dropped.get());
         }
         BackupStatus status = status();
+        if (frontier.hasGap()) {
+            return Optional.of(
+                    "the backups lack commands after position "
+                            + status.position()
+                            + ", until their next snapshot");
+        }
         if (status.age().toMillis() > 2 * settings.logIntervalMillis() + LATE_MILLIS) {
             return Optional.of("the latest commands are not in the backups");
         }

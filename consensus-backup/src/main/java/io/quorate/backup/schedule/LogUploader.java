@@ -117,6 +117,10 @@ final class LogUploader {
             }
             List<LogName> stored = objectsFrom(batch.after());
             requireSameCommands(batch, stored);
+            if (stored.stream().noneMatch(name -> name.after() < batch.after())) {
+                // What was released may be gone, as when the store's disk is no longer mounted.
+                frontier.restart();
+            }
             if (releaseStored(batch, stored)) {
                 continue;
             }

@@ -43,6 +43,7 @@ final class SnapshotUpload {
     private final BackupSettings settings;
     private final BackupSubject subject;
     private final UploadPace pace;
+    private final Spool spool;
 
     /** The files that need no upload, by their IDs. After a failure, the next attempt has them. */
     private final Map<String, SnapshotIndex.File> stored = new HashMap<>();
@@ -56,12 +57,14 @@ final class SnapshotUpload {
             BackupOrigin origin,
             BackupSettings settings,
             BackupSubject subject,
-            UploadPace pace) {
+            UploadPace pace,
+            Spool spool) {
         this.archive = archive;
         this.origin = origin;
         this.settings = settings;
         this.subject = subject;
         this.pace = pace;
+        this.spool = spool;
     }
 
     /** Takes a snapshot with all commands up to a position, and uploads it. */
@@ -93,6 +96,7 @@ final class SnapshotUpload {
     private SnapshotIndex upload(StateFiles state) throws IOException {
         SnapshotName name =
                 new SnapshotName(state.position(), subject.nowMillis(), origin.node().value());
+        long lastCommand = Math.min(state.position(), spool.needed());
         pace.begin();
         List<SnapshotIndex.File> files = new ArrayList<>();
         for (StateFiles.File file : state.files()) {
@@ -112,7 +116,8 @@ final class SnapshotUpload {
             files.add(Objects.requireNonNull(stored.get(id)));
         }
         SnapshotIndex index =
-                new SnapshotIndex(name, origin, subject.engine().name(), state.format(), files);
+                new SnapshotIndex(
+                        name, lastCommand, origin, subject.engine().name(), state.format(), files);
         requireNoOtherSnapshot();
         archive.put(index);
         return index;

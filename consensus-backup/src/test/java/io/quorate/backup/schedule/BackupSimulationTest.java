@@ -2,7 +2,7 @@ package io.quorate.backup.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.backup.restore.RestorableRange;
+import io.quorate.backup.restore.Coverage;
 import io.quorate.runtime.backup.RestorePoint;
 import java.io.File;
 import java.io.IOException;
@@ -109,7 +109,7 @@ class BackupSimulationTest extends BackupRig {
     private void checkRanges() throws IOException {
         boolean wasAway = store.isAway;
         store.isAway = false;
-        for (RestorableRange range : cluster.ranges()) {
+        for (Coverage.Range range : cluster.ranges()) {
             cluster.assertRestores(new RestorePoint.Position(range.lastPosition()));
             long millis =
                     range.firstMillis()
@@ -129,7 +129,7 @@ class BackupSimulationTest extends BackupRig {
     }
 
     /** Only a later command shows that a time is complete. */
-    private void assertExactIfACommandFollows(RestorableRange range, RestorePoint point)
+    private void assertExactIfACommandFollows(Coverage.Range range, RestorePoint point)
             throws IOException {
         if (cluster.commandsUntil(point).size()
                 < cluster.commandsUntil(new RestorePoint.Position(range.lastPosition())).size()) {

@@ -18,7 +18,7 @@ import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.Identities;
 import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.backup.restore.ArchiveReader;
-import io.quorate.backup.restore.RestorableRange;
+import io.quorate.backup.restore.Coverage;
 import io.quorate.backup.restore.StateRestore;
 import io.quorate.backup.restore.Verifier;
 import io.quorate.runtime.backup.BackupOrigin;
@@ -130,8 +130,8 @@ final class Cluster {
         return new Archive(store, new ArchiveId("shop", history));
     }
 
-    List<RestorableRange> ranges() throws IOException {
-        return RestorableRange.allIn(archive(), SnapshotSurvey.of(archive()));
+    List<Coverage.Range> ranges() throws IOException {
+        return Coverage.of(archive(), SnapshotSurvey.of(archive())).ranges();
     }
 
     ArchiveReader reader() throws IOException {

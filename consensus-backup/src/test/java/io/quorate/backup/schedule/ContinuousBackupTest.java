@@ -129,6 +129,42 @@ class ContinuousBackupTest extends BackupRig {
         assertThatThrownBy(() -> cluster.restore(new RestorePoint.Position(30)))
                 .hasMessageContaining("commands are missing");
         assertThat(cluster.verify().problems()).isEmpty();
+        assertThat(cluster.verify().gaps()).singleElement().asString().contains("after position 3");
+    }
+
+    @Test
+    void objectsThatWentToAnotherDiskForAWhileAreMissedAndASnapshotFollows() throws IOException {
+        Cluster cluster = cluster();
+        cluster.run(10);
+        Map<String, byte[]> mounted = Map.copyOf(store.objects);
+        store.objects.clear();
+        cluster.run(12);
+        assertThat(cluster.node(1).backup.status().age()).isPositive();
+        store.objects.clear();
+        store.objects.putAll(mounted);
+        cluster.run(20);
+
+        assertThat(cluster.node(1).backup.status().position()).isLessThan(22);
+        assertThat(cluster.node(1).backup.concerns())
+                .singleElement()
+                .asString()
+                .contains("lack commands after position");
+        assertThat(cluster.verify().gaps()).singleElement().asString().contains("nothing later");
+        cluster.pass(300);
+        cluster.assertRestores(RestorePoint.LATEST);
+    }
+
+    @Test
+    void anElectionInAnIdleGroupIsNoGap() throws IOException {
+        Cluster cluster = cluster("interval", "20s");
+        cluster.run(5);
+        cluster.elect(2);
+        Instant idle = Instant.ofEpochMilli(cluster.nowMillis);
+        cluster.pass(30);
+
+        assertThat(cluster.ranges()).hasSize(1);
+        cluster.assertRestores(new RestorePoint.Time(idle));
+        cluster.assertRestores(new RestorePoint.Position(6));
     }
 
     @Test

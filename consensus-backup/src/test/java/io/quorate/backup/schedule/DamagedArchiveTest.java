@@ -7,6 +7,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.backup.archive.Identities;
 import io.quorate.backup.archive.SnapshotName;
+import io.quorate.backup.archive.SnapshotSurvey;
+import io.quorate.backup.restore.Coverage;
 import io.quorate.backup.restore.Verifier;
 import io.quorate.runtime.backup.RestorePoint;
 import java.io.IOException;
@@ -102,6 +104,19 @@ class DamagedArchiveTest extends BackupRig {
                 .hasMessageContaining("Restore with --at 7");
         assertThat(cluster.damage).containsExactly(name + " is missing");
         cluster.assertRestores(new RestorePoint.Position(7));
+    }
+
+    @Test
+    void aDeletedLogIsAGap() throws IOException {
+        Cluster cluster = filled();
+        store.namesWith("/log/").forEach(store.objects::remove);
+
+        Coverage coverage = Coverage.of(cluster.archive(), SnapshotSurvey.of(cluster.archive()));
+        assertThat(coverage.gapsAfter(0, cluster.nowMillis + 60_000))
+                .singleElement()
+                .asString()
+                .contains("after position 1");
+        assertThat(coverage.gapsAfter(6, cluster.nowMillis + 60_000)).isEmpty();
     }
 
     @Test

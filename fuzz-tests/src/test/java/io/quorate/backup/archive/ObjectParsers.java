@@ -33,6 +33,7 @@ public final class ObjectParsers {
                 new String(
                         new SnapshotIndex(
                                         SNAPSHOT,
+                                        6,
                                         BackupOrigin.ofServer(new ClusterId("c"), NodeId.of(1)),
                                         "raft",
                                         "files",

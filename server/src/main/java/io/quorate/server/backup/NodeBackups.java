@@ -20,8 +20,6 @@ import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
-import jakarta.annotation.PreDestroy;
-import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +32,6 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduled backups of the node's group. Without any in the config, it does nothing. */
-@Singleton
 public final class NodeBackups implements AutoCloseable {
     private static final String HISTORY_FILE = "backup-history";
     private static final String SNAPSHOT_FOLDER = "backup-snapshot";
@@ -52,7 +49,7 @@ public final class NodeBackups implements AutoCloseable {
     private volatile @Nullable StateMachine recorded;
     private volatile String storage = "";
 
-    NodeBackups(NodeConfig config, VersionedStore store, BeanProvider<Clocks> clocks) {
+    public NodeBackups(NodeConfig config, VersionedStore store, BeanProvider<Clocks> clocks) {
         this.config = config;
         this.store = store;
         this.clocks = clocks;
@@ -118,7 +115,6 @@ public final class NodeBackups implements AutoCloseable {
         return Optional.ofNullable(backup);
     }
 
-    @PreDestroy
     @Override
     public void close() {
         parts.close();

@@ -6,6 +6,8 @@ import io.quorate.api.Settings;
 import io.quorate.backup.schedule.SchedulerProvider;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,9 +49,20 @@ public final class BackupConfig {
 
     /** The contradictions among values that are each valid, by keys without the prefix. */
     static List<SettingProblem> problems(Map<String, String> values) {
-        return location(values).isEmpty()
-                ? List.of()
-                : PROVIDER.problems(Settings.of(PROVIDER, given(values)));
+        if (location(values).isEmpty()) {
+            return List.of();
+        }
+        List<SettingProblem> problems =
+                new ArrayList<>(PROVIDER.problems(Settings.of(PROVIDER, given(values))));
+        String folder = values.getOrDefault(PREFIX + "folder", "");
+        Path data = PlainPath.of(Path.of(values.getOrDefault(ConfigSchema.DATA_DIR, "")));
+        if (!folder.isEmpty() && PlainPath.of(Path.of(folder)).startsWith(data)) {
+            problems.add(
+                    new SettingProblem(
+                            "folder",
+                            "lies in " + ConfigSchema.DATA_DIR + ", and would be lost with it"));
+        }
+        return problems;
     }
 
     /** The scheduler of a node; empty if its config has no backups. */

@@ -1,5 +1,6 @@
 package io.quorate.server.group;
 
+import io.micronaut.context.BeanProvider;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.ConsensusEngine;
@@ -21,6 +22,7 @@ import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.backup.NodeBackups;
+import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
 import io.quorate.server.digest.Rebuild;
@@ -55,6 +57,12 @@ final class GroupFactory {
     @Singleton
     VersionedStore versionedStore(KvStore store) {
         return new VersionedStore(store);
+    }
+
+    @Singleton
+    @Bean(preDestroy = "close")
+    NodeBackups backups(NodeConfig config, VersionedStore store, BeanProvider<Clocks> clocks) {
+        return new NodeBackups(config, store, clocks);
     }
 
     @Singleton
