@@ -220,7 +220,7 @@ class EtcdGrpcTest {
                                             method.getInputType()
                                                     .equals(NotOffered.getDescriptor()))
                             .toList();
-            assertThat(unoffered).hasSize(7);
+            assertThat(unoffered).hasSize(6);
             for (Descriptors.MethodDescriptor method : unoffered) {
                 String name = method.getService().getName() + "/" + method.getName();
                 assertThatThrownBy(
