@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 
 /** {@code quorate cluster backup}. */
 @Command(
@@ -43,6 +44,7 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
 
     @Option(
             names = "--local",
+            scope = ScopeType.INHERIT,
             description = "Saves the state that the node has, even if the cluster has no leader.")
     private boolean local;
 
