@@ -110,9 +110,9 @@ final class GroupBackup {
                                 .run(nowMillis(), spool.needed(), current.log().hasCompared()));
     }
 
-    /** Whether {@link #uploadLastLog} has anything to do, and a chance to succeed. */
-    boolean hasLastUpload() {
-        return frontier.position() < spool.needed() && logFailure.get() == null;
+    /** Whether the last attempt has failed, so that {@link #uploadLastLog} has little chance. */
+    boolean isLogFailing() {
+        return logFailure.get() != null;
     }
 
     void uploadLastLog() {

@@ -136,7 +136,7 @@ final class Scheduler implements BackupScheduler {
         @Override
         public void close() {
             tasks.forEach(task -> task.cancel(false));
-            if (!tasks.isEmpty() && !isStoreStuck && backup.hasLastUpload()) {
+            if (!tasks.isEmpty() && !isStoreStuck && !backup.isLogFailing()) {
                 awaitLastUpload();
             }
             tasks.clear();

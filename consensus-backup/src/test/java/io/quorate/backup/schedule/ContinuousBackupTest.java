@@ -155,6 +155,20 @@ class ContinuousBackupTest extends BackupRig {
     }
 
     @Test
+    void theLastUploadAlsoHasCommandsThatASnapshotContains() throws IOException {
+        Cluster cluster = cluster("interval", "5s");
+        cluster.run(5);
+        cluster.write("in the snapshot");
+        cluster.nowMillis += 10_000;
+        GroupBackup backup = cluster.node(1).backup;
+        backup.uploadSnapshot();
+        assertThat(cluster.ranges()).hasSize(2);
+
+        backup.uploadLastLog();
+        assertThat(cluster.ranges()).hasSize(1);
+    }
+
+    @Test
     void anElectionInAnIdleGroupIsNoGap() throws IOException {
         Cluster cluster = cluster("interval", "20s");
         cluster.run(5);
