@@ -61,10 +61,19 @@ public final class UnusedPorts {
         }
     }
 
+    /** Lets the next search begin at a slice, as that of a new process may. */
+    static synchronized void continueAt(int slice) {
+        next = slice * SLICE;
+    }
+
+    /**
+     * A claim ends with its process, but the servers that it has started live on, and one of them
+     * may be down for a while. So a slice that is not in use at all is preferred.
+     */
     private static void claimNextSlice() throws IOException {
-        for (int tried = 0; tried < SLICES; tried++) {
+        for (int tried = 0; tried < 2 * SLICES; tried++) {
             int first = next < END ? next : FIRST;
-            if (claim(first)) {
+            if ((tried >= SLICES || isUnused(first)) && claim(first)) {
                 next = first + 1;
                 return;
             }
@@ -72,6 +81,19 @@ public final class UnusedPorts {
         }
         throw new BindException(
                 "no ports are free from " + FIRST + " to " + END + "; stop other clusters");
+    }
+
+    /** Whether no port of a slice is bound, or has had a connection within the last minute. */
+    private static boolean isUnused(int first) throws IOException {
+        for (int port = first + 1; port < first + SLICE; port++) {
+            // Unlike a ServerSocket, a Socket does not bind beside connections in TIME_WAIT.
+            try (Socket probe = new Socket()) {
+                probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            } catch (BindException e) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean claim(int port) throws IOException {

@@ -43,4 +43,15 @@ class UnusedPortsTest {
         List<Integer> first = UnusedPorts.find(1_000);
         assertThat(UnusedPorts.find(1_000)).doesNotContainAnyElementsOf(first);
     }
+
+    @Test
+    void noPortIsFoundBesideARunningServer() throws IOException {
+        int taken = UnusedPorts.find(1).get(0);
+        try (ServerSocket server = new ServerSocket(taken, 1, InetAddress.getLoopbackAddress())) {
+            int slice = server.getLocalPort() / UnusedPorts.SLICE;
+            UnusedPorts.find(5 * UnusedPorts.SLICE);
+            UnusedPorts.continueAt(slice);
+            assertThat(UnusedPorts.find(1).get(0) / UnusedPorts.SLICE).isNotEqualTo(slice);
+        }
+    }
 }
