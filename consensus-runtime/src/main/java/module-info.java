@@ -15,6 +15,7 @@ module io.quorate.runtime {
     exports io.quorate.runtime.host;
     exports io.quorate.runtime.node;
     exports io.quorate.runtime.peer;
+    exports io.quorate.runtime.placement;
     exports io.quorate.runtime.repair;
     exports io.quorate.runtime.restore;
     exports io.quorate.runtime.session;

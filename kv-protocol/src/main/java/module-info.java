@@ -11,6 +11,7 @@ module io.quorate.kv.protocol {
     exports io.quorate.kv.protocol.access;
     exports io.quorate.kv.protocol.batch;
     exports io.quorate.kv.protocol.meter;
+    exports io.quorate.kv.protocol.namespace;
     exports io.quorate.kv.protocol.traffic;
 
     uses io.quorate.kv.migration.MigrationProvider;

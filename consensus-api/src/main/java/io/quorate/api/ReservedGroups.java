@@ -26,6 +26,11 @@ public final class ReservedGroups {
     /** The periodic message in which a server describes itself to its peers. */
     public static final int NODE_INFO = 9;
 
+    /**
+     * The connections and calls of clients that a server relays to a replica of their namespace.
+     */
+    public static final int RELAY = 10;
+
     /** The repair of damaged files. Reserved on every transport, as are all higher numbers. */
     public static final int REPAIR = 1 << 16;
 
@@ -67,6 +72,12 @@ public final class ReservedGroups {
      * Each further group has the next number.
      */
     public static final int CALLS = 1 << 17;
+
+    /**
+     * Added to the numbers of a node with many groups that shares the transport of a single
+     * replica, as a server's namespaces do.
+     */
+    public static final int NESTED = 1 << 29;
 
     /**
      * The calls of clients that a server forwards to the leader of group 0, and their answers. Each

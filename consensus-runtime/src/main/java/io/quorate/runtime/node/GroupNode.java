@@ -1,11 +1,11 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.HistoryStatus;
 import io.quorate.api.Member;
-import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeStatus;
 import io.quorate.api.PeerLink;
@@ -15,13 +15,11 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
-import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
-import io.quorate.runtime.host.UnfinishedCalls;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
 import java.util.ArrayList;
@@ -35,6 +33,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -50,7 +49,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     private static final Logger LOG = LoggerFactory.getLogger(GroupNode.class);
 
     private final SharedParts node;
-    private final HistoryGate gate;
+    private final ReplicaRuntime.Gate gate;
     private final GroupSettings settings;
     private final NodeLoop loop;
     private final SharedRepair repair;
@@ -71,7 +70,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
             ReplicaRuntime.NodePlan plan,
             NodeEnvironment environment,
             SharedStorage storage,
-            HistoryGate transport) {
+            ReplicaRuntime.Gate transport) {
         this.gate = transport;
         Lanes control = environment.lanes().ownLanes("heartbeats");
         this.node =
@@ -108,7 +107,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
             NodeEnvironment environment,
             SharedStorage storage,
             Transport transport) {
-        HistoryGate gate =
+        ReplicaRuntime.Gate gate =
                 environment.gate(
                         plan, HistoryStore.ofNode(plan.self().id(), storage.storage()), transport);
         try {
@@ -145,64 +144,50 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 () -> {
                     Founding founding = new Founding(engine, ofGroup, members);
                     settings.of(founding);
-                    UnfinishedCalls.requireNone(node.storage().storage(), group);
-                    StoredReplica stored = node.catalog().contents().get(group);
-                    if (stored == null) {
-                        node.peers().requireKnownAddresses(members);
-                        if (state.lastApplied() != 0) {
-                            throw invalid(
-                                    "group "
-                                            + group
-                                            + " is new, but its state machine is at position "
-                                            + state.lastApplied()
-                                            + "; give each group an empty one of its own");
-                        }
-                        // A new replica may adopt a peer's later Lineage (which tells the lives of
-                        // a group apart) until it first accepts a message. A sole voter decides
-                        // without any message, so its Lineage is final at once.
-                        boolean decidesAlone =
-                                Membership.initial(members).voters().equals(List.of(node.self()));
-                        node.catalog()
-                                .add(
-                                        group,
-                                        node.catalog()
-                                                .nextLineage(
-                                                        group,
-                                                        GroupRestore.foundersOf(
-                                                                group, founding, node)),
-                                        decidesAlone,
-                                        0,
-                                        founding);
-                    } else if (GroupRestore.hashOf(stored.founding())
-                            == GroupRestore.hashOf(founding)) {
-                        node.catalog()
-                                .update(
-                                        group,
-                                        replica ->
-                                                ofGroup.isEmpty()
-                                                        ? replica
-                                                        : replica.withSettings(ofGroup));
-                    } else {
-                        throw invalid(
-                                "this node stores a group "
-                                        + group
-                                        + " that began with other members or another engine; open it, or remove it first");
-                    }
-                    node.catalog().awaitDurable();
-                    return start(group, state);
+                    GroupFounding.store(group, founding, state.lastApplied(), node);
+                    return start(build(group, state, Optional.empty()));
                 });
     }
 
     @Override
     public ReplicaRuntime.Group open(int group, StateMachine state) {
-        return changing(group, () -> start(group, state));
+        return changing(group, () -> start(build(group, state, Optional.empty())));
     }
 
-    private HostedGroup start(int number, StateMachine state) {
+    /** Stores a new group whose only member is this node, without opening it. */
+    void found(int group, String engine, Map<String, String> ofGroup) {
+        Founding founding = new Founding(engine, ofGroup, List.of(node.plan().self()));
+        changing(
+                group,
+                () -> {
+                    settings.of(founding);
+                    GroupFounding.store(group, founding, 0, node);
+                    return true;
+                });
+    }
+
+    /** Builds a group without sessions, which {@link #startPrepared} starts. */
+    HostedGroup prepare(int group, StateMachine state, Bytes blank) {
+        return changing(group, () -> build(group, state, Optional.of(blank)));
+    }
+
+    void startPrepared(HostedGroup group) {
+        changing(group.number(), () -> start(group));
+    }
+
+    private HostedGroup build(int number, StateMachine state, Optional<Bytes> blank) {
         GroupRestore.adopt(number, state, settings, node);
-        HostedGroup group =
-                new HostedGroup(
-                        node.catalog().get(number), state, settings, node, gate, this::onClosed);
+        return new HostedGroup(
+                node.catalog().get(number),
+                new HostedGroup.State(state, blank),
+                settings,
+                node,
+                gate,
+                this::onClosed);
+    }
+
+    private HostedGroup start(HostedGroup group) {
+        int number = group.number();
         group.start();
         HostedGroup earlier = open.put(number, group);
         Invariant.check(earlier == null, "group %d is open twice", number);
@@ -261,6 +246,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         CompletableFuture<NodeMessage.Granted> granted =
                 loop.askLeader(
                         withPresent(group, members),
+                        NodeMessage.Granted.class,
                         id ->
                                 new NodeMessage.Join(
                                         group,
@@ -275,6 +261,17 @@ public final class GroupNode implements ReplicaRuntime.Node {
                                 node.control()::storage);
         stored.whenComplete((done, failed) -> granted.cancel(false));
         return loop.untilClosed(stored);
+    }
+
+    /** Asks the leader of a group about it, which this node need not store. */
+    <R extends NodeMessage> CompletableFuture<R> ask(
+            int group, List<Member> members, Class<R> response, LongFunction<NodeMessage> request) {
+        requireUsable(group);
+        return loop.askLeader(members, response, request);
+    }
+
+    SharedParts parts() {
+        return node;
     }
 
     /** Adds the members that an open replica knows: one of them may lead. */
@@ -313,6 +310,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         CompletableFuture<NodeMessage.Granted> granted =
                 loop.askLeader(
                         withPresent(group, change.members()),
+                        NodeMessage.Granted.class,
                         id ->
                                 new NodeMessage.Change(
                                         group, id, replica.admission().lineage(), change));

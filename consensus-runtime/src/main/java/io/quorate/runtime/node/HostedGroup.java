@@ -1,23 +1,25 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Membership;
+import io.quorate.api.ProposalResult;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
-import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.session.ReplicaSessions;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -28,6 +30,14 @@ import org.jspecify.annotations.Nullable;
  * its own, but runs on the node's shared storage, transport and threads.
  */
 final class HostedGroup implements ReplicaRuntime.Group {
+    /**
+     * The state machine of a group.
+     *
+     * @param blank for one that does without the library's sessions, its command that changes
+     *     nothing
+     */
+    record State(StateMachine machine, Optional<Bytes> blank) {}
+
     private final int number;
     private final Founding founding;
     private final Catalog catalog;
@@ -36,7 +46,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private final GroupStorage storage;
     private final GroupTransport transport;
     private final Group group;
-    private final ReplicaSessions sessions;
+    private final Optional<Bytes> blank;
     private final SwitchableEngine engine;
     private final OpenParts parts = new OpenParts();
     private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();
@@ -55,10 +65,10 @@ final class HostedGroup implements ReplicaRuntime.Group {
      */
     HostedGroup(
             StoredReplica stored,
-            StateMachine state,
+            State state,
             GroupSettings settings,
             SharedParts node,
-            HistoryGate gate,
+            ReplicaRuntime.Gate gate,
             Consumer<HostedGroup> onClosed) {
         this.number = stored.group();
         this.founding = stored.founding();
@@ -79,28 +89,16 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         Membership.initial(founding.members()),
                         transport,
                         storage,
-                        state,
+                        state.machine(),
                         node.plan().engineLimits(),
                         settings.of(founding),
                         node.environment().random().getAsLong(),
                         Optional.of(host));
-        // It also stands for the history of a node that has never met a peer.
-        String incarnation = storage.incarnation().toString();
-        this.group =
+        GroupBuilder builder =
                 GroupBuilder.of(context, founding.engine(), settings.engines())
-                        .sessions(node.plan().submitLimits())
-                        .digestInterval(node.plan().digestInterval())
-                        .backups(node.plan().folder())
-                        .scheduledBackups(
-                                node.backups(),
-                                () -> withLineage(incarnation),
-                                () ->
-                                        Optional.of(
-                                                withLineage(
-                                                        gate.status().id().orElse(incarnation))))
-                        .clock(node.environment().wallMillis())
-                        .build();
-        this.sessions = group.sessions().orElseThrow();
+                        .clock(node.environment().wallMillis());
+        this.blank = state.blank();
+        this.group = (blank.isPresent() ? builder : forApplication(builder, node, gate)).build();
         this.engine = (SwitchableEngine) group.engine();
         parts.add(() -> onClosed.accept(this));
         parts.add(storage);
@@ -108,6 +106,19 @@ final class HostedGroup implements ReplicaRuntime.Group {
         parts.add(admission::close);
         parts.add(this::closeDeliveries);
         parts.add(group);
+    }
+
+    private GroupBuilder forApplication(
+            GroupBuilder builder, SharedParts node, ReplicaRuntime.Gate gate) {
+        // It also stands for the history of a node that has never met a peer.
+        String incarnation = storage.incarnation().toString();
+        return builder.sessions(node.plan().submitLimits())
+                .digestInterval(node.plan().digestInterval())
+                .backups(node.plan().folder())
+                .scheduledBackups(
+                        node.backups(),
+                        () -> withLineage(incarnation),
+                        () -> Optional.of(withLineage(gate.status().id().orElse(incarnation))));
     }
 
     /** An ID of the node, extended to tell this group from all its others, past and future. */
@@ -154,7 +165,16 @@ final class HostedGroup implements ReplicaRuntime.Group {
 
     @Override
     public ReplicaSessions sessions() {
-        return sessions;
+        return group.sessions().orElseThrow();
+    }
+
+    /** Proposes a command that changes nothing. */
+    CompletionStage<ProposalResult> proposeBlank() {
+        return blank.isPresent() ? engine.propose(blank.get()) : sessions().proposeBlank();
+    }
+
+    Group group() {
+        return group;
     }
 
     @Override
@@ -203,7 +223,11 @@ final class HostedGroup implements ReplicaRuntime.Group {
 
     /** Stops the replica, because its node has failed. */
     void fail(ConsensusError why) {
-        sessions.fail(why);
+        if (blank.isPresent()) {
+            group.stopFor(why);
+        } else {
+            sessions().fail(why);
+        }
         close();
     }
 

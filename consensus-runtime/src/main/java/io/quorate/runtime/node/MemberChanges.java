@@ -143,6 +143,26 @@ final class MemberChanges {
                 });
     }
 
+    void onAsk(NodeId from, NodeMessage.Ask ask) {
+        ifLeading(
+                ask.group(),
+                group -> {
+                    Lineage lineage = group.admission().lineage();
+                    if (!ask.stored().equals(Lineage.NONE) && !ask.stored().equals(lineage)) {
+                        return CompletableFuture.allOf();
+                    }
+                    Membership now = group.engine().status().membership();
+                    return confirm(
+                            group,
+                            now,
+                            position ->
+                                    respond.accept(
+                                            from,
+                                            new NodeMessage.Members(
+                                                    ask.id(), lineage, now, position)));
+                });
+    }
+
     private void ifLeading(int number, Function<HostedGroup, CompletionStage<?>> step) {
         HostedGroup group = groups.apply(number);
         if (group != null && group.engine().status().leading() && busy.add(group)) {
@@ -202,8 +222,7 @@ final class MemberChanges {
      */
     private static CompletionStage<?> confirm(
             HostedGroup group, Membership members, LongConsumer position) {
-        return group.sessions()
-                .proposeBlank()
+        return group.proposeBlank()
                 .thenAccept(
                         result -> {
                             if (result instanceof ProposalResult.Decided decided

@@ -17,14 +17,22 @@ import org.jspecify.annotations.Nullable;
  * members until the leader answers. Used on the node's loop lane.
  */
 final class MemberRequests {
-    private record Request(
+    private record Request<R>(
             List<Member> members,
             NodeMessage message,
-            CompletableFuture<NodeMessage.Granted> outcome) {}
+            Class<R> response,
+            CompletableFuture<R> outcome) {
+
+        void complete(NodeMessage answer) {
+            if (response.isInstance(answer)) {
+                outcome.complete(response.cast(answer));
+            }
+        }
+    }
 
     private final SharedParts node;
     private final MemberChanges changes;
-    private final Map<Long, Request> requests = new TreeMap<>();
+    private final Map<Long, Request<?>> requests = new TreeMap<>();
 
     MemberRequests(SharedParts node, IntFunction<@Nullable HostedGroup> groups) {
         this.node = node;
@@ -37,18 +45,19 @@ final class MemberRequests {
      *
      * @param request creates the message from its ID
      */
-    void send(
+    <R> void send(
             List<Member> members,
             LongFunction<NodeMessage> request,
-            CompletableFuture<NodeMessage.Granted> outcome) {
+            Class<R> response,
+            CompletableFuture<R> outcome) {
         long id = node.environment().random().getAsLong();
         node.peers().replaceMembers(List.of(), members);
-        requests.put(id, new Request(members, request.apply(id), outcome));
+        requests.put(id, new Request<>(members, request.apply(id), response, outcome));
     }
 
     void onTick() {
-        for (Map.Entry<Long, Request> entry : new TreeMap<>(requests).entrySet()) {
-            Request request = entry.getValue();
+        for (Map.Entry<Long, Request<?>> entry : new TreeMap<>(requests).entrySet()) {
+            Request<?> request = entry.getValue();
             if (request.outcome.isDone()) {
                 requests.remove(entry.getKey());
                 // Remove the request's members from the node's peers only after a delay. After a
@@ -84,7 +93,11 @@ final class MemberRequests {
         } else if (message instanceof NodeMessage.Change change) {
             changes.onChange(from, change);
         } else if (message instanceof NodeMessage.Granted granted) {
-            outcomeOf(granted.id()).ifPresent(outcome -> outcome.complete(granted));
+            requestOf(granted.id()).ifPresent(request -> request.complete(granted));
+        } else if (message instanceof NodeMessage.Ask ask) {
+            changes.onAsk(from, ask);
+        } else if (message instanceof NodeMessage.Members members) {
+            requestOf(members.id()).ifPresent(request -> request.complete(members));
         } else if (message instanceof NodeMessage.Refused refused) {
             fail(refused.id(), new ConsensusError.Invalid(refused.reason()));
         } else if (message instanceof NodeMessage.Stale stale) {
@@ -95,10 +108,11 @@ final class MemberRequests {
     }
 
     private void fail(long id, ConsensusError why) {
-        outcomeOf(id).ifPresent(outcome -> outcome.completeExceptionally(why.asException()));
+        requestOf(id)
+                .ifPresent(request -> request.outcome.completeExceptionally(why.asException()));
     }
 
-    private Optional<CompletableFuture<NodeMessage.Granted>> outcomeOf(long id) {
-        return Optional.ofNullable(requests.get(id)).map(Request::outcome);
+    private Optional<Request<?>> requestOf(long id) {
+        return Optional.ofNullable(requests.get(id));
     }
 }

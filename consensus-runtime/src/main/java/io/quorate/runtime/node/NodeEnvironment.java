@@ -36,7 +36,11 @@ public record NodeEnvironment(
     }
 
     /** Puts the gate that keeps other histories out before a node's transport. Internal. */
-    public HistoryGate gate(ReplicaRuntime.NodePlan plan, HistoryStore store, Transport transport) {
+    public ReplicaRuntime.Gate gate(
+            ReplicaRuntime.NodePlan plan, HistoryStore store, Transport transport) {
+        if (transport instanceof NestedTransport guarded) {
+            return guarded;
+        }
         return HistoryGate.open(
                 new HistoryGate.Setup(
                         plan.cluster(), plan.nodes(), GroupSettings.NONE, FoundingRule.MAJORITY),

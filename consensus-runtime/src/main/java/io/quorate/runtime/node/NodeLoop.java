@@ -167,10 +167,10 @@ final class NodeLoop {
      * Sends a request to {@code members} until the result is completed or cancelled; see {@link
      * MemberRequests#send}. May be called on any thread.
      */
-    CompletableFuture<NodeMessage.Granted> askLeader(
-            List<Member> members, LongFunction<NodeMessage> request) {
-        CompletableFuture<NodeMessage.Granted> outcome = untilClosed(new CompletableFuture<>());
-        onLoop(() -> memberRequests.send(members, request, outcome));
+    <R extends NodeMessage> CompletableFuture<R> askLeader(
+            List<Member> members, Class<R> response, LongFunction<NodeMessage> request) {
+        CompletableFuture<R> outcome = untilClosed(new CompletableFuture<>());
+        onLoop(() -> memberRequests.send(members, request, response, outcome));
         return outcome;
     }
 

@@ -2,6 +2,7 @@ package io.quorate.runtime.node;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.ReplicaNode;
 import io.quorate.runtime.support.Fields;
@@ -162,6 +163,47 @@ sealed interface NodeMessage {
     }
 
     /**
+     * Asks a group's leader for the members.
+     *
+     * @param stored as for {@link Join}; a leader of another lineage does not answer
+     */
+    record Ask(int group, long id, Lineage stored) implements NodeMessage {
+        @Override
+        public int kind() {
+            return 6;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeInt(group);
+            out.writeLong(id);
+            stored.writeTo(out);
+        }
+    }
+
+    /**
+     * Answers an {@link Ask}.
+     *
+     * @param position that of a no-op that was decided under these members, after the request
+     */
+    record Members(long id, Lineage lineage, Membership members, long position)
+            implements NodeMessage {
+        @Override
+        public int kind() {
+            return 7;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeLong(id);
+            lineage.writeTo(out);
+            out.writeLong(members.version());
+            Fields.members(out, members.members());
+            out.writeLong(position);
+        }
+    }
+
+    /**
      * @throws IllegalArgumentException if the kind is unknown or the payload is malformed
      */
     static NodeMessage decode(int kind, Bytes payload) {
@@ -198,6 +240,13 @@ sealed interface NodeMessage {
                                                     Fields.members(in),
                                                     in.readBoolean()));
                             case 5 -> new Stale(in.readLong(), in.readLong(), in.readLong());
+                            case 6 -> new Ask(in.readInt(), in.readLong(), Lineage.readFrom(in));
+                            case 7 ->
+                                    new Members(
+                                            in.readLong(),
+                                            Lineage.readFrom(in),
+                                            new Membership(in.readLong(), Fields.members(in)),
+                                            in.readLong());
                             default -> throw new IllegalArgumentException("kind " + kind);
                         });
     }

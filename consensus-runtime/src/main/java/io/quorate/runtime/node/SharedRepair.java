@@ -195,7 +195,7 @@ public final class SharedRepair {
 
         @Override
         public void proposeBlank(int log) {
-            groupOf(log).ifPresent(group -> group.sessions().proposeBlank());
+            groupOf(log).ifPresent(HostedGroup::proposeBlank);
         }
 
         @Override

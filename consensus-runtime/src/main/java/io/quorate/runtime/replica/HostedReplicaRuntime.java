@@ -11,6 +11,7 @@ import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.node.NodeStart;
 import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.session.ReplicaSessions;
 import java.util.Map;

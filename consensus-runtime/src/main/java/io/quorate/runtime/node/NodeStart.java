@@ -1,17 +1,15 @@
-package io.quorate.runtime.replica;
+package io.quorate.runtime.node;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Providers;
 import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.LaneSource;
-import io.quorate.runtime.node.GroupNode;
-import io.quorate.runtime.node.NodeEnvironment;
-import io.quorate.runtime.node.SharedRepair;
 import io.quorate.runtime.repair.Repair;
 import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.repair.RepairedStart;
@@ -25,6 +23,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,16 +31,25 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts a {@link GroupNode} on real files, threads and clocks, after as many repairs as it takes.
  */
-final class NodeStart {
+public final class NodeStart {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
 
     private final ReplicaRuntime.NodePlan plan;
     private final StorageContext context;
     private final NodeEnvironment environment;
     private final LogFormats formats;
+    private final Consumer<Storage> onOpened;
 
-    NodeStart(ReplicaRuntime.NodePlan plan) {
+    public NodeStart(ReplicaRuntime.NodePlan plan) {
+        this(plan, storage -> {});
+    }
+
+    /**
+     * @param onOpened receives the storage before the node uses it
+     */
+    NodeStart(ReplicaRuntime.NodePlan plan, Consumer<Storage> onOpened) {
         this.plan = plan;
+        this.onOpened = onOpened;
         this.context =
                 new StorageContext(
                         plan.cluster(),
@@ -59,7 +67,7 @@ final class NodeStart {
         this.formats = SharedStorage.formats(environment::formatOf);
     }
 
-    GroupNode start() {
+    public GroupNode start() {
         try {
             boolean repairs = context.settings().bool(WalStorageProvider.REPAIR);
             return RepairedStart.run(
@@ -74,6 +82,7 @@ final class NodeStart {
         RepairableStorage files = RepairableStorage.open(context, formats, this::logRepaired);
         @Nullable Transport transport = null;
         try {
+            onOpened.accept(files.storage());
             transport =
                     plan.transports()
                             .apply(BootTokens.of(files.storage().opening()), SharedStorage.OWNER);

@@ -1,0 +1,58 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Membership;
+import io.quorate.runtime.host.UnfinishedCalls;
+import java.util.List;
+
+/** Stores a founder's replica of a group. */
+final class GroupFounding {
+
+    private GroupFounding() {}
+
+    /**
+     * Stores the replica durably. If it is stored already, only its settings may change.
+     *
+     * @param applied the position of its state machine
+     */
+    static void store(int group, Founding founding, long applied, SharedParts node) {
+        UnfinishedCalls.requireNone(node.storage().storage(), group);
+        StoredReplica stored = node.catalog().contents().get(group);
+        if (stored == null) {
+            storeNew(group, founding, applied, node);
+        } else if (GroupRestore.hashOf(stored.founding()) != GroupRestore.hashOf(founding)) {
+            throw invalid(
+                    "this node stores a group "
+                            + group
+                            + " that began with other members or another engine; open it, or remove it first");
+        } else if (!founding.settings().isEmpty()) {
+            node.catalog().update(group, replica -> replica.withSettings(founding.settings()));
+        }
+        node.catalog().awaitDurable();
+    }
+
+    private static void storeNew(int group, Founding founding, long applied, SharedParts node) {
+        node.peers().requireKnownAddresses(founding.members());
+        if (applied != 0) {
+            throw invalid(
+                    "group "
+                            + group
+                            + " is new, but its state machine is at position "
+                            + applied
+                            + "; give each group an empty one of its own");
+        }
+        // A new replica may adopt a peer's later Lineage (which tells the lives of a group apart)
+        // until it first accepts a message. A sole voter decides without any message, so its
+        // Lineage is final at once.
+        boolean decidesAlone =
+                Membership.initial(founding.members()).voters().equals(List.of(node.self()));
+        Lineage lineage =
+                node.catalog().nextLineage(group, GroupRestore.foundersOf(group, founding, node));
+        node.catalog().add(group, lineage, decidesAlone, 0, founding);
+    }
+
+    private static ConsensusException invalid(String problem) {
+        return new ConsensusError.Invalid(problem).asException();
+    }
+}

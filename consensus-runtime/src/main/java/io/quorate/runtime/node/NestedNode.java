@@ -1,0 +1,244 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
+import io.quorate.api.NodeStatus;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.StateMachine;
+import io.quorate.api.Storage;
+import io.quorate.api.Transport;
+import io.quorate.runtime.group.Group;
+import io.quorate.runtime.host.BootTokens;
+import io.quorate.runtime.host.Incarnations;
+import io.quorate.runtime.storage.SharedStorage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+
+/**
+ * A node with many groups that runs beside a single replica, on that replica's transport and with a
+ * log of its own. Its members are known by their IDs alone, and its state machines do without the
+ * library's sessions. Thread-safe. Internal.
+ *
+ * <p>A node that has lost this log keeps its ID. That is safe because it begins without groups, and
+ * gets one back only as a learner; see the package {@code placement}.
+ */
+public final class NestedNode implements AutoCloseable {
+
+    /** A request to a group's leader is given up after this many silence timeouts. */
+    private static final int REQUEST_TIMEOUTS = 5;
+
+    private final GroupNode node;
+    private final SharedParts parts;
+
+    /** The members of a group, as its leader has confirmed them with a decided no-op. */
+    public static final class Confirmed {
+        private final int group;
+        private final NodeMessage.Members answer;
+
+        private Confirmed(int group, NodeMessage.Members answer) {
+            this.group = group;
+            this.answer = answer;
+        }
+
+        public Membership members() {
+            return answer.members();
+        }
+
+        /** The position of the no-op. */
+        public long position() {
+            return answer.position();
+        }
+    }
+
+    /** A replica that is built, and that its owner starts and closes. */
+    public final class Hosted implements AutoCloseable {
+        private final HostedGroup hosted;
+
+        private Hosted(HostedGroup hosted) {
+            this.hosted = hosted;
+        }
+
+        /** Start and close it only through this object. */
+        public Group group() {
+            return hosted.group();
+        }
+
+        public void start() {
+            node.startPrepared(hosted);
+        }
+
+        public boolean isAsleep() {
+            return hosted.isAsleep();
+        }
+
+        @Override
+        public void close() {
+            hosted.closeAndWait();
+        }
+    }
+
+    private NestedNode(GroupNode node) {
+        this.node = node;
+        this.parts = node.parts();
+    }
+
+    /** What a plan's {@code transports} must be, given the transport of the replica beside it. */
+    public static BiFunction<UUID, String, Transport> transportsOn(ReplicaRuntime.Gate outer) {
+        return (boot, engine) -> new NestedTransport(outer, boot);
+    }
+
+    /** A node as a voter of such groups. Its address is only a name, so it is never outdated. */
+    public static Member voter(NodeId id) {
+        return Member.voter(id, "node-" + id);
+    }
+
+    /**
+     * Starts a node on real files and threads, after any repair.
+     *
+     * @param logNumber is called if the log is new. It returns a positive number that is higher
+     *     than that of any earlier log of this node, so that peers accept the new one in its place
+     */
+    public static NestedNode start(ReplicaRuntime.NodePlan plan, LongSupplier logNumber) {
+        return new NestedNode(new NodeStart(plan, storage -> number(storage, logNumber)).start());
+    }
+
+    /** As {@link #start(ReplicaRuntime.NodePlan, LongSupplier)}, on the given parts. */
+    public static NestedNode start(
+            ReplicaRuntime.NodePlan plan,
+            NodeEnvironment environment,
+            SharedStorage storage,
+            LongSupplier logNumber) {
+        number(storage.storage(), logNumber);
+        Transport transport =
+                plan.transports()
+                        .apply(BootTokens.of(storage.storage().opening()), SharedStorage.OWNER);
+        return new NestedNode(GroupNode.start(plan, environment, storage, transport));
+    }
+
+    private static void number(Storage storage, LongSupplier logNumber) {
+        if (storage.note(ReservedGroups.HOSTED_BOOTS).isEmpty()) {
+            Incarnations.replaceAt(logNumber.getAsLong(), storage, ReservedGroups.HOSTED_BOOTS);
+        }
+    }
+
+    public NodeId self() {
+        return parts.self();
+    }
+
+    /** The storage that all groups share. */
+    public Storage storage() {
+        return parts.storage().storage();
+    }
+
+    /** Whether a node is this one, or a peer in contact with it. */
+    public boolean isUp(NodeId other) {
+        return parts.peers().isAlive(other);
+    }
+
+    public boolean stores(int group) {
+        return parts.catalog().contents().get(group) != null;
+    }
+
+    /** See {@link io.quorate.api.ReplicaNode#groups}. */
+    public SortedSet<Integer> groups() {
+        return node.groups();
+    }
+
+    public NodeStatus status() {
+        return node.status();
+    }
+
+    /** Stores a new group whose only member is this node. Blocks. */
+    public void found(int group, String engine, Map<String, String> settings) {
+        node.found(group, engine, settings);
+    }
+
+    /**
+     * Builds the replica of a stored group. Blocks.
+     *
+     * @param blank a command that changes nothing
+     */
+    public Hosted prepare(int group, StateMachine state, Bytes blank) {
+        return new Hosted(node.prepare(group, state, blank));
+    }
+
+    /** See {@link ReplicaRuntime.Node#repairSnapshot}. */
+    public Optional<CompletableFuture<Void>> repairSnapshot(int group) {
+        return node.repairSnapshot(group);
+    }
+
+    /** Deletes the log and the snapshots of a closed replica. Blocks. */
+    public void remove(int group) {
+        node.remove(group);
+    }
+
+    /**
+     * Asks a group for its members.
+     *
+     * @param nodes those that may lead it
+     */
+    public CompletionStage<Confirmed> confirmMembers(int group, List<NodeId> nodes) {
+        StoredReplica stored = parts.catalog().contents().get(group);
+        Lineage own = stored == null ? Lineage.NONE : stored.lineage();
+        return limited(
+                        node.ask(
+                                group,
+                                voters(nodes),
+                                NodeMessage.Members.class,
+                                id -> new NodeMessage.Ask(group, id, own)))
+                .thenApply(answer -> new Confirmed(group, answer));
+    }
+
+    /** Replaces the members, unless they have changed since they were confirmed. */
+    public CompletionStage<?> changeMembers(Confirmed before, List<Member> after) {
+        MembershipChange change = new MembershipChange(before.members().version(), after);
+        return limited(
+                node.ask(
+                        before.group,
+                        before.members().members(),
+                        NodeMessage.Granted.class,
+                        id ->
+                                new NodeMessage.Change(
+                                        before.group, id, before.answer.lineage(), change)));
+    }
+
+    /** Makes this node a learner of a group, and stores its empty replica. */
+    public CompletionStage<?> join(Confirmed group) {
+        return limited(node.requestJoin(group.group, group.members().members()));
+    }
+
+    private static List<Member> voters(List<NodeId> nodes) {
+        return nodes.stream().map(NestedNode::voter).toList();
+    }
+
+    private <T> CompletableFuture<T> limited(CompletableFuture<T> request) {
+        long nanos = REQUEST_TIMEOUTS * parts.timeoutNanos();
+        parts.control()
+                .loopAfter(
+                        nanos,
+                        () ->
+                                request.completeExceptionally(
+                                        new ConsensusError.Timeout(Duration.ofNanos(nanos))
+                                                .asException()));
+        return request;
+    }
+
+    /** Closes the groups that are still open, and the log. The shared transport stays open. */
+    @Override
+    public void close() {
+        node.close();
+    }
+}

@@ -1,0 +1,35 @@
+package io.quorate.runtime.placement;
+
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import java.util.List;
+
+/**
+ * What a {@link Plan} says about one group.
+ *
+ * @param founder the node that begins the group alone; it never changes
+ * @param nodes the nodes that should have a replica, in order
+ */
+public record Assignment(int group, Phase phase, NodeId founder, List<NodeId> nodes) {
+
+    /** How far the group has followed the plan. */
+    public enum Phase {
+        /** The founder has yet to store the group. No other node joins meanwhile. */
+        FOUNDING,
+        /** The members may differ from the planned nodes. */
+        MOVING,
+        /** The group has confirmed that the planned nodes are its voters, and its only members. */
+        SETTLED,
+        /** An operator has ended the group, for good. */
+        DELETED
+    }
+
+    public Assignment {
+        nodes = nodes.stream().sorted().toList();
+    }
+
+    /** Whether these members are what the plan asks for. */
+    boolean isMetBy(Membership members) {
+        return members.voters().equals(nodes) && members.learners().isEmpty();
+    }
+}

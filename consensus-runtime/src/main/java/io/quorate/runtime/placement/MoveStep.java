@@ -1,0 +1,183 @@
+package io.quorate.runtime.placement;
+
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.node.NestedNode;
+import io.quorate.runtime.node.NestedNode.Confirmed;
+import io.quorate.runtime.placement.Assignment.Phase;
+import io.quorate.runtime.placement.LocalReplicas.Holding;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * One step of a node towards the plan of one group. It reads the plan, asks the group for its
+ * members, and makes at most one change. A step keeps nothing, so a crash at any point only costs
+ * its repetition.
+ *
+ * <p>Invariant: a node deletes a replica only if the group has confirmed that the node is no
+ * member, or an operator has deleted the group. That stays true, since only the node itself asks to
+ * become a voter, and each change names the version of the members that it replaces.
+ */
+final class MoveStep {
+
+    /**
+     * What a step has done.
+     *
+     * @param position a position that the group had decided during the step; 0 if none is known
+     */
+    record Result(boolean hasChanged, long position) {}
+
+    private static final Result UNCHANGED = new Result(false, 0);
+
+    private final NestedNode node;
+    private final NodeId self;
+    private final Plan plan;
+    private final LocalReplicas replicas;
+    private final int group;
+    private final long earlierPosition;
+
+    /**
+     * @param earlierPosition the {@link Result#position} of the step before
+     */
+    MoveStep(NestedNode node, Plan plan, LocalReplicas replicas, int group, long earlierPosition) {
+        this.node = node;
+        this.self = node.self();
+        this.plan = plan;
+        this.replicas = replicas;
+        this.group = group;
+        this.earlierPosition = earlierPosition;
+    }
+
+    /** Opening needs no quorum of the plan, so a group serves without one. */
+    CompletionStage<Result> run(Assignment known) {
+        if (known.phase() == Phase.DELETED) {
+            return changed(replicas.delete(group));
+        }
+        if (replicas.holding(group) != Holding.CLOSED) {
+            return withCurrentPlan();
+        }
+        CompletionStage<Result> opened = changed(replicas.open(group));
+        return known.nodes().contains(self)
+                ? opened
+                : opened.exceptionallyCompose(failure -> withCurrentPlan());
+    }
+
+    private CompletionStage<Result> withCurrentPlan() {
+        return plan.read(group)
+                .thenCompose(current -> current.map(this::follow).orElseGet(MoveStep::unchanged));
+    }
+
+    private CompletionStage<Result> follow(Assignment wanted) {
+        return switch (wanted.phase()) {
+            case DELETED -> changed(replicas.delete(group));
+            case FOUNDING -> wanted.founder().equals(self) ? found(wanted) : unchanged();
+            case MOVING, SETTLED ->
+                    node.confirmMembers(group, plan.nodes())
+                            .thenCompose(
+                                    confirmed ->
+                                            next(wanted, confirmed)
+                                                    .thenApply(
+                                                            result ->
+                                                                    new Result(
+                                                                            result.hasChanged(),
+                                                                            confirmed.position())));
+        };
+    }
+
+    /** Others join only after the second half, so a founder that loses its disk may begin again. */
+    private CompletionStage<Result> found(Assignment wanted) {
+        return changed(
+                replicas.holding(group) == Holding.OPEN
+                        ? plan.advance(wanted, Phase.MOVING)
+                        : replicas.found(group));
+    }
+
+    private CompletionStage<Result> next(Assignment wanted, Confirmed confirmed) {
+        Holding holding = replicas.holding(group);
+        Optional<Member> own = confirmed.members().member(self);
+        if (own.isEmpty()) {
+            if (holding != Holding.NOTHING) {
+                return changed(replicas.delete(group));
+            }
+            return wanted.nodes().contains(self) ? join(confirmed) : unchanged();
+        }
+        if (holding == Holding.NOTHING || holding == Holding.REMAINS) {
+            return leave(confirmed);
+        }
+        Optional<EngineStatus> status = replicas.status(group);
+        if (!own.get().isVoter()
+                && wanted.nodes().contains(self)
+                && status.filter(this::keepsUp).isPresent()) {
+            return promote(wanted, confirmed);
+        }
+        return status.filter(EngineStatus::leading).isPresent()
+                ? tidy(wanted, confirmed)
+                : unchanged();
+    }
+
+    private CompletionStage<Result> join(Confirmed confirmed) {
+        return changed(replicas.reserve(group).thenCompose(reserved -> node.join(confirmed)));
+    }
+
+    /** A member that has forgotten its votes must not vote again before it has joined anew. */
+    private CompletionStage<Result> leave(Confirmed confirmed) {
+        List<Member> others =
+                confirmed.members().members().stream()
+                        .filter(member -> !member.id().equals(self))
+                        .toList();
+        return changed(node.changeMembers(confirmed, others));
+    }
+
+    private boolean keepsUp(EngineStatus status) {
+        return earlierPosition > 0 && status.applied() >= earlierPosition;
+    }
+
+    /** Takes the place of a voter that the plan does not want, unless the group is to grow. */
+    private CompletionStage<Result> promote(Assignment wanted, Confirmed confirmed) {
+        List<NodeId> voters = confirmed.members().voters();
+        Optional<NodeId> leaving =
+                voters.stream()
+                        .filter(
+                                voter ->
+                                        voters.size() >= wanted.nodes().size()
+                                                && !wanted.nodes().contains(voter))
+                        .min(Comparator.comparing(node::isUp));
+        List<Member> after =
+                confirmed.members().members().stream()
+                        .filter(member -> !leaving.equals(Optional.of(member.id())))
+                        .map(member -> member.id().equals(self) ? NestedNode.voter(self) : member)
+                        .toList();
+        return changed(node.changeMembers(confirmed, after));
+    }
+
+    /** The leader removes the members that no planned node replaces, and records the outcome. */
+    private CompletionStage<Result> tidy(Assignment wanted, Confirmed confirmed) {
+        Membership members = confirmed.members();
+        boolean isComplete = members.voters().containsAll(wanted.nodes());
+        List<Member> kept =
+                members.members().stream()
+                        .filter(
+                                member ->
+                                        wanted.nodes().contains(member.id())
+                                                || (member.isVoter() && !isComplete))
+                        .toList();
+        if (!kept.equals(members.members())) {
+            return changed(node.changeMembers(confirmed, kept));
+        }
+        Phase phase = wanted.isMetBy(members) ? Phase.SETTLED : Phase.MOVING;
+        return phase == wanted.phase() ? unchanged() : changed(plan.advance(wanted, phase));
+    }
+
+    private static CompletionStage<Result> changed(CompletionStage<?> change) {
+        return change.thenApply(done -> new Result(true, 0));
+    }
+
+    private static CompletionStage<Result> unchanged() {
+        return CompletableFuture.completedFuture(UNCHANGED);
+    }
+}
