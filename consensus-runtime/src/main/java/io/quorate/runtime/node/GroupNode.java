@@ -270,6 +270,14 @@ public final class GroupNode implements ReplicaRuntime.Node {
         return loop.askLeader(members, response, request);
     }
 
+    List<HostedGroup> openGroups() {
+        return List.copyOf(open.values());
+    }
+
+    Optional<ConsensusError> failure() {
+        return Optional.ofNullable(failure);
+    }
+
     SharedParts parts() {
         return node;
     }
@@ -383,7 +391,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     @Override
     public NodeStatus status() {
-        List<HostedGroup> groups = List.copyOf(open.values());
+        List<HostedGroup> groups = openGroups();
         List<EngineStatus> all = groups.stream().map(group -> group.engine().status()).toList();
         return new NodeStatus(
                 node.catalog().contents().all().size(),

@@ -161,6 +161,25 @@ public final class NestedNode implements AutoCloseable {
         return node.status();
     }
 
+    /** Why all groups have stopped; empty while the node runs. */
+    public Optional<ConsensusError> failure() {
+        return node.failure();
+    }
+
+    /** Lets other nodes lead the groups that are awake. Completes whether or not they do. */
+    public CompletionStage<Void> handOver() {
+        return CompletableFuture.allOf(
+                node.openGroups().stream()
+                        .filter(group -> !group.isAsleep())
+                        .map(
+                                group ->
+                                        group.engine()
+                                                .handOver()
+                                                .handle((done, failure) -> group)
+                                                .toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+
     /** Stores a new group whose only member is this node. Blocks. */
     public void found(int group, String engine, Map<String, String> settings) {
         node.found(group, engine, settings);

@@ -3,14 +3,15 @@ package io.quorate.runtime.placement;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a {@link Plan} says about one group.
  *
- * @param founder the node that begins the group alone; it never changes
+ * @param founder the node that begins the group alone; it never changes until the group is deleted
  * @param nodes the nodes that should have a replica, in order
  */
-public record Assignment(int group, Phase phase, NodeId founder, List<NodeId> nodes) {
+public record Assignment(int group, Phase phase, Optional<NodeId> founder, List<NodeId> nodes) {
 
     /** How far the group has followed the plan. */
     public enum Phase {
@@ -26,6 +27,10 @@ public record Assignment(int group, Phase phase, NodeId founder, List<NodeId> no
 
     public Assignment {
         nodes = nodes.stream().sorted().toList();
+    }
+
+    public static Assignment deleted(int group) {
+        return new Assignment(group, Phase.DELETED, Optional.empty(), List.of());
     }
 
     /** Whether these members are what the plan asks for. */

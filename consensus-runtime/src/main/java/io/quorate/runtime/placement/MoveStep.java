@@ -75,7 +75,8 @@ final class MoveStep {
     private CompletionStage<Result> follow(Assignment wanted) {
         return switch (wanted.phase()) {
             case DELETED -> changed(replicas.delete(group));
-            case FOUNDING -> wanted.founder().equals(self) ? found(wanted) : unchanged();
+            case FOUNDING ->
+                    wanted.founder().equals(Optional.of(self)) ? found(wanted) : unchanged();
             case MOVING, SETTLED ->
                     node.confirmMembers(group, plan.nodes())
                             .thenCompose(
@@ -124,7 +125,7 @@ final class MoveStep {
         return changed(replicas.reserve(group).thenCompose(reserved -> node.join(confirmed)));
     }
 
-    /** A member that has forgotten its votes must not vote again before it has joined anew. */
+    /** A member that has lost its log must not count in a quorum until it has joined again. */
     private CompletionStage<Result> leave(Confirmed confirmed) {
         List<Member> others =
                 confirmed.members().members().stream()

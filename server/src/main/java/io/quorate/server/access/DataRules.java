@@ -21,7 +21,7 @@ import io.quorate.kv.v1.RangeRequest;
 import io.quorate.kv.v1.ReadVersionRequest;
 import io.quorate.kv.v1.WatchRequest;
 import io.quorate.kv.v1.WriteRequest;
-import io.quorate.server.users.UsersProgram;
+import io.quorate.server.peer.Features;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,7 +57,7 @@ final class DataRules {
     static Optional<Lack> closedProgram(Rights rights, Message request) {
         String program = programOf(request);
         boolean isClosed =
-                program.equals(UsersProgram.NAME)
+                Features.NODE_PROGRAMS.contains(program)
                         || (program.equals("resp") && rights.redisLimits().isPresent());
         return isClosed ? lacksProgram(program) : Optional.empty();
     }

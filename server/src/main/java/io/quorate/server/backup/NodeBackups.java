@@ -17,7 +17,6 @@ import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.support.StateFiles;
 import io.quorate.server.clock.Clocks;
-import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
 import java.io.IOException;
@@ -49,11 +48,18 @@ public final class NodeBackups implements AutoCloseable {
     private volatile @Nullable StateMachine recorded;
     private volatile String storage = "";
 
-    public NodeBackups(NodeConfig config, VersionedStore store, BeanProvider<Clocks> clocks) {
+    /**
+     * @param scheduler is closed with this object
+     */
+    public NodeBackups(
+            NodeConfig config,
+            Optional<BackupScheduler> scheduler,
+            VersionedStore store,
+            BeanProvider<Clocks> clocks) {
         this.config = config;
         this.store = store;
         this.clocks = clocks;
-        this.scheduler = BackupConfig.open(config).map(parts::add);
+        this.scheduler = scheduler.map(parts::add);
     }
 
     /**

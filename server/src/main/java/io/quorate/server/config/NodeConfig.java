@@ -84,6 +84,9 @@ public record NodeConfig(
     /** The folder of the store, in {@link #dataDirectory}. */
     public static final String STORE_FOLDER = "kv";
 
+    /** The folder of all other namespaces than {@code default}, in {@link #dataDirectory}. */
+    public static final String NAMESPACES_FOLDER = "namespaces";
+
     public NodeConfig {
         members = List.copyOf(members);
         settings = Map.copyOf(settings);
@@ -100,6 +103,35 @@ public record NodeConfig(
         return protocol.equals(ClientProtocols.MAIN)
                 ? Optional.of(clientAddress)
                 : Optional.ofNullable(frontEnds.get(protocol)).map(FrontEndAddresses::listen);
+    }
+
+    /** The config of a namespace's replica at this node: with its own folder and first engine. */
+    public NodeConfig forNamespace(Path folder, String firstEngine) {
+        return new NodeConfig(
+                mode,
+                cluster,
+                self,
+                members,
+                firstEngine,
+                transport,
+                storage,
+                store,
+                settings,
+                engines,
+                folder,
+                clientAddress,
+                frontEnds,
+                clients,
+                forwards,
+                httpAddress,
+                httpTls,
+                values,
+                admin,
+                engineLimits,
+                kvLimits,
+                callLimits,
+                faultInjection,
+                digestInterval);
     }
 
     /** The settings given to an engine, without its defaults. */

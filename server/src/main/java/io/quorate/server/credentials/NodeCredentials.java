@@ -11,6 +11,7 @@ import io.quorate.kv.protocol.LoadedTls;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * used, its previous content stays in use.
  */
 @Singleton
+@NodeWide
 public final class NodeCredentials implements NodeService {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCredentials.class);

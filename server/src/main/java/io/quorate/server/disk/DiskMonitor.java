@@ -13,7 +13,9 @@ import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +49,10 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     private final DataFiles data;
     private volatile Space space = Space.UNLIMITED;
     private volatile Optional<String> refusedWrite = Optional.empty();
+
+    /** The reasons for {@link #refusedWrite}, by who has found them. Guarded by this. */
+    private final Map<Object, String> refusals = new LinkedHashMap<>();
+
     private volatile long checkedNanos;
     private volatile OptionalLong dataBytes = OptionalLong.empty();
 
@@ -112,10 +118,12 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     }
 
     /**
-     * Sets the reason why the log or the store cannot write; empty if both can. With a reason, the
-     * disk counts as full, whatever the file system reports.
+     * Sets the reason why a log or a store cannot write; empty if both can. With a reason, the disk
+     * counts as full, whatever the file system reports.
      */
-    void setRefusedWrite(Optional<String> reason) {
+    synchronized void setRefusedWrite(Object finder, Optional<String> found) {
+        refusals.compute(finder, (same, before) -> found.orElse(null));
+        Optional<String> reason = refusals.values().stream().findFirst();
         if (reason.isPresent() != refusedWrite.isPresent() && !space.full()) {
             reason.ifPresentOrElse(
                     why ->

@@ -53,14 +53,19 @@ final class ShortageWatch implements NodeService {
 
     @Override
     public void start() {
-        disk.setRefusedWrite(store.resumeWrites().map(WritePause::reason));
+        disk.setRefusedWrite(this, store.resumeWrites().map(WritePause::reason));
         scheduler.everyBlocking(PERIOD_MILLIS, this::check);
+    }
+
+    @Override
+    public void stop() {
+        disk.setRefusedWrite(this, Optional.empty());
     }
 
     private void check() {
         try {
             Optional<WritePause> pause = store.resumeWrites();
-            disk.setRefusedWrite(pause.map(WritePause::reason).or(this::logShortage));
+            disk.setRefusedWrite(this, pause.map(WritePause::reason).or(this::logShortage));
             if (pause.isPresent() && pause.get().needsReopening()) {
                 stop.raise(
                         new ConsensusError.DiskFull(

@@ -7,7 +7,6 @@ import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvFrontEnd;
-import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.server.access.Gate;
@@ -27,13 +26,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Opens a front end for each client protocol that has an address in the config. */
 @Singleton
 public final class FrontEnds implements NodeService {
-    private static final Logger LOG = LoggerFactory.getLogger(FrontEnds.class);
 
     /** How many bytes a request may have in addition to the largest allowed command. */
     private static final int OVERHEAD_BYTES_MAX = 64 << 10;
@@ -54,6 +50,7 @@ public final class FrontEnds implements NodeService {
     private final KvGroup group;
     private final Backups backups;
     private final NativeMetering metering;
+    private final FrontEndOpener opener;
 
     FrontEnds(
             NodeConfig config,
@@ -68,7 +65,9 @@ public final class FrontEnds implements NodeService {
             OpenPorts ports,
             HealthReports health,
             KvGroup group,
-            NativeMetering metering) {
+            NativeMetering metering,
+            FrontEndOpener opener) {
+        this.opener = opener;
         this.group = group;
         this.backups = backups;
         this.metering = metering;
@@ -146,24 +145,18 @@ public final class FrontEnds implements NodeService {
                 new Admission(
                         protocol, gate, path, admin, config.forwards(), node.calls(), metering);
         KvFrontEnd frontEnd =
-                KvFrontEndProvider.all()
-                        .named(protocol)
-                        .serve(
-                                new FrontEndContext(
-                                        address,
-                                        credentials.tls(),
-                                        config.clients().certificates(),
-                                        config.kvLimits().commandBytesMax() + OVERHEAD_BYTES_MAX,
-                                        admission,
-                                        admin.isPresent(),
-                                        Optional.of(node),
-                                        budget));
+                opener.open(
+                        protocol,
+                        new FrontEndContext(
+                                address,
+                                credentials.tls(),
+                                config.clients().certificates(),
+                                config.kvLimits().commandBytesMax() + OVERHEAD_BYTES_MAX,
+                                admission,
+                                admin.isPresent(),
+                                Optional.of(node),
+                                budget));
         ports.add(protocol, frontEnd, node.calls());
-        LOG.info(
-                "node {} serves clients at {} over {}",
-                config.self(),
-                frontEnd.address(),
-                protocol);
     }
 
     /** Makes health checks report that the node serves no clients. */

@@ -1,5 +1,6 @@
 package io.quorate.server.group;
 
+import io.quorate.api.ReservedGroups;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
@@ -22,12 +23,14 @@ final class EngineNotices implements NodeService {
     private final NodeConfig config;
     private final SwitchableEngine engine;
     private final NodeHistory history;
+    private final boolean isConfigured;
     private int reportedGeneration;
 
-    EngineNotices(NodeConfig config, SwitchableEngine engine, NodeHistory history) {
+    EngineNotices(GroupHome home, NodeConfig config, SwitchableEngine engine, NodeHistory history) {
         this.config = config;
         this.engine = engine;
         this.history = history;
+        this.isConfigured = home.number() == ReservedGroups.SERVER_STATE;
     }
 
     @Override
@@ -48,7 +51,7 @@ final class EngineNotices implements NodeService {
     }
 
     private void compareWithConfig(Generation generation) {
-        if (!generation.engine().equals(config.engine())) {
+        if (isConfigured && !generation.engine().equals(config.engine())) {
             LOG.warn(
                     "node {} runs engine {}, as recorded in its data, but its config names {}: set consensus.engine = \"{}\" there, or run 'quorate cluster switch-engine {}'",
                     config.self(),

@@ -4,7 +4,6 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.StateMachine;
-import io.quorate.runtime.group.Group;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.StopSignal;
@@ -25,8 +24,7 @@ final class EngineService implements NodeService {
     private final Optional<StateMachine> machine;
     private final ConsensusEngine engine;
 
-    /** Empty on a standalone node, which has only an engine. */
-    private final Optional<Group> group;
+    private final GroupLifecycle group;
 
     private final MissingPrograms programs;
     private final StopSignal stop;
@@ -35,7 +33,7 @@ final class EngineService implements NodeService {
     EngineService(
             GroupHome home,
             ConsensusEngine engine,
-            Optional<Group> group,
+            GroupLifecycle group,
             Optional<StateMachine> machine,
             MissingPrograms programs,
             StopSignal stop,
@@ -63,7 +61,7 @@ final class EngineService implements NodeService {
                         failed(event);
                     }
                 });
-        group.ifPresentOrElse(Group::start, engine::start);
+        group.start().run();
         machine.ifPresent(started -> rebuild.finishWith(started, engine, scheduler::blocking));
     }
 
@@ -86,6 +84,6 @@ final class EngineService implements NodeService {
 
     @Override
     public void stop() {
-        group.ifPresentOrElse(Group::close, engine::close);
+        group.stop().run();
     }
 }

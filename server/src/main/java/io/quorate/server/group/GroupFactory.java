@@ -23,10 +23,12 @@ import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.backup.NodeBackups;
 import io.quorate.server.clock.Clocks;
+import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.digest.RebuiltStateMachine;
+import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Standalone;
 import io.quorate.server.peer.Features;
@@ -42,27 +44,30 @@ import java.util.Objects;
 @Factory
 final class GroupFactory {
 
-    /** The group that the node's ports serve. */
     @Singleton
+    @NodeWide
     GroupHome home(NodeConfig config) {
         return new GroupHome(ReservedGroups.SERVER_STATE, config.dataDirectory());
     }
 
     @Singleton
     @Bean(preDestroy = "close")
+    @NodeWide
     KvStore store(NodeRepair.Parts parts) {
         return parts.openStore();
     }
 
     @Singleton
+    @NodeWide
     VersionedStore versionedStore(KvStore store) {
         return new VersionedStore(store);
     }
 
     @Singleton
     @Bean(preDestroy = "close")
+    @NodeWide
     NodeBackups backups(NodeConfig config, VersionedStore store, BeanProvider<Clocks> clocks) {
-        return new NodeBackups(config, store, clocks);
+        return new NodeBackups(config, BackupConfig.open(config), store, clocks);
     }
 
     @Singleton
@@ -89,6 +94,7 @@ final class GroupFactory {
     @Singleton
     @Replicated
     @Bean(preDestroy = "close")
+    @NodeWide
     Group group(
             GroupHome home,
             NodeConfig config,
@@ -135,6 +141,19 @@ final class GroupFactory {
         return GroupBuilder.of(context, first, engines)
                 .addresses(Providers.transports().named(config.transport())::addressProblem)
                 .build();
+    }
+
+    @Singleton
+    @Replicated
+    @NodeWide
+    GroupLifecycle lifecycle(Group group) {
+        return new GroupLifecycle(group::start, group::close);
+    }
+
+    @Singleton
+    @Standalone
+    GroupLifecycle standaloneLifecycle(ConsensusEngine engine) {
+        return new GroupLifecycle(engine::start, engine::close);
     }
 
     @Singleton

@@ -8,4 +8,4 @@ import java.nio.file.Path;
  * @param number on the node's transport and in its log storage
  * @param folder of the group's own files
  */
-record GroupHome(int number, Path folder) {}
+public record GroupHome(int number, Path folder) {}

@@ -21,6 +21,8 @@ public interface NodeService {
          * when they stop.
          */
         STREAMS,
+        /** The replicas of further namespaces, which use the front ends. */
+        NAMESPACES,
         /** The HTTP pages, which report on all other parts of the node. */
         PAGES
     }

@@ -9,21 +9,27 @@ import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
+import io.quorate.server.disk.DiskMonitor;
+import io.quorate.server.lifecycle.Container;
+import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.status.OpenPorts;
+import io.quorate.server.thread.ThreadScheduler;
 import io.quorate.server.users.NodeAccess;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** A running node: the handle by which its owner observes and stops it. */
 public final class Node implements AutoCloseable {
 
-    /** The only group of a key-value server. */
+    /** The group of the namespace {@code default}. */
     public static final int GROUP = ReservedGroups.SERVER_STATE;
 
     /** The components of the node that the methods of this class delegate to. */
     @Singleton
+    @NodeWide
     record Parts(
             Shutdown shutdown,
             OpenPorts ports,
@@ -61,7 +67,15 @@ public final class Node implements AutoCloseable {
                     if (known.isPresent()) {
                         throw known.get().asException();
                     }
-                    return new Node(config, new Container(config, repair, parts));
+                    ThreadScheduler scheduler = new ThreadScheduler();
+                    // Created outside the container: it must check the disk before any bean opens a
+                    // file.
+                    DiskMonitor disk = new DiskMonitor(config, scheduler);
+                    return new Node(
+                            config,
+                            Container.ofNode(
+                                    config,
+                                    List.of(scheduler, repair, repair.probes(), parts, disk)));
                 });
     }
 
@@ -77,6 +91,10 @@ public final class Node implements AutoCloseable {
     /** The reason why this node serves no clients, if its state differs from that of its peers. */
     public Optional<ConsensusError.Diverged> diverged() {
         return parts.divergence().divergence();
+    }
+
+    <T> T part(Class<T> type) {
+        return container.part(type);
     }
 
     AccessControl accessControl() {

@@ -21,6 +21,7 @@ import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.history.FoundingFiles;
 import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Standalone;
 import io.quorate.server.peer.NoTransport;
@@ -47,6 +48,7 @@ final class NodeFactory {
     @Singleton
     @Replicated
     @Bean(preDestroy = "close")
+    @NodeWide
     StoredGroup storage(NodeRepair repair) {
         return repair.openStorage();
     }
@@ -59,6 +61,7 @@ final class NodeFactory {
     @Singleton
     @Replicated
     @Bean(preDestroy = "close")
+    @NodeWide
     HistoryGate transport(
             NodeConfig config, NodeRepair.Parts parts, StoredGroup stored, Engines engines) {
         EngineProvider first = engines.needed(stored.firstEngine());
@@ -102,12 +105,14 @@ final class NodeFactory {
     }
 
     @Singleton
+    @NodeWide
     ClientBudget clientBudget(NodeConfig config) {
         return ProcessLimits.current().clientBudget(config);
     }
 
     @Singleton
     @Bean(preDestroy = "close")
+    @NodeWide
     PeerConnections connections(
             NodeCredentials credentials, Optional<HistoryGate> history, Scheduler scheduler) {
         Supplier<KvSecurity> own =
@@ -127,6 +132,7 @@ final class NodeFactory {
 
     @Singleton
     @Bean(preDestroy = "close")
+    @NodeWide
     Readers readers() {
         return new Readers();
     }

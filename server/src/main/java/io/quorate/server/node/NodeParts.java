@@ -23,7 +23,7 @@ import io.quorate.server.repair.NodeRepair;
 import java.util.UUID;
 
 /** Opens the store, the storage and the transport, both for a starting node and for its repair. */
-record NodeParts(NodeConfig config) implements NodeRepair.Parts {
+public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     @Override
     public KvStore openStore() {

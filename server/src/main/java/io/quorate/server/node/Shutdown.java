@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * stop or a kill.
  */
 @Singleton
-final class Shutdown {
+public final class Shutdown {
     private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
 
     private final NodeConfig config;
@@ -55,7 +55,7 @@ final class Shutdown {
      *
      * @return completes when the node has stopped serving
      */
-    CompletionStage<NodeStop> onFailure() {
+    public CompletionStage<NodeStop> onFailure() {
         signal.handle(this::stopServing);
         return signal.stopped().thenApply(NodeStop::new);
     }
@@ -86,7 +86,7 @@ final class Shutdown {
     }
 
     /** Lets another voter lead, if this node leads and was not killed. */
-    void transferLeadership() {
+    public void transferLeadership() {
         if (!killed && engine.status().membership().members().size() > 1) {
             Handover.from(config.self(), engine);
         }

@@ -6,6 +6,7 @@ import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.http.HttpPort;
 import io.quorate.server.http.RepairProbes;
 import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.status.OpenPorts;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** Serves the {@link ServerPages} of this node, if its config has an HTTP address. */
 @Singleton
+@NodeWide
 final class HttpService implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(HttpService.class);
 

@@ -11,6 +11,7 @@ import io.quorate.server.peer.v1.FeatureList;
 import java.security.CodeSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +29,14 @@ public record Features(Map<ProgramId, String> jars) {
      */
     public static final Features NONE = new Features(Map.of());
 
-    /** The program that stores the users. Only nodes call it. */
+    /** The program that stores the users. */
     public static final String USERS_PROGRAM = "quorate-users";
+
+    /** The program that stores the catalog of namespaces. */
+    public static final String CATALOG_PROGRAM = "quorate-namespaces";
+
+    /** The programs that only nodes call. */
+    public static final Set<String> NODE_PROGRAMS = Set.of(USERS_PROGRAM, CATALOG_PROGRAM);
 
     /** The features of this node. */
     public static Features of(Programs programs, boolean agreesToUpgrade) {

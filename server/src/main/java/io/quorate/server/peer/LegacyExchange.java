@@ -17,6 +17,7 @@ import io.quorate.kv.v1.DigestsRequest;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
  * reports its disk and digests at its client port. Only the scheduler's thread uses this state.
  */
 @Singleton
+@NodeWide
 @Replicated
 public final class LegacyExchange {
     private static final Logger LOG = LoggerFactory.getLogger(LegacyExchange.class);

@@ -9,7 +9,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportLimits;
 import io.quorate.kv.ProgramId;
-import io.quorate.server.peer.v1.FrontEndList;
+import io.quorate.server.peer.v1.NamespaceInfo;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
@@ -70,6 +70,12 @@ public final class PeerDirectory {
     private final List<BiConsumer<NodeId, NodeInfo>> reportListeners = new CopyOnWriteArrayList<>();
 
     private final AtomicLong usersRevision = new AtomicLong();
+    private final Map<NodeId, NodeInfo> latest = new ConcurrentHashMap<>();
+
+    /** The directories of this node's further namespaces, by group. */
+    private final Map<Integer, PeerDirectory> followers = new ConcurrentHashMap<>();
+
+    private volatile boolean isFollower;
     private volatile Runnable onNewConnection = () -> {};
 
     public PeerDirectory(NodeId self, Features own, Transport transport, Scheduler scheduler) {
@@ -79,6 +85,67 @@ public final class PeerDirectory {
         this.transport = transport;
         this.scheduler = scheduler;
         features.put(self, own);
+    }
+
+    /**
+     * Makes this the directory of a further namespace, which gets its reports from that of its
+     * node. Returns the action that ends this.
+     */
+    public Runnable follow(PeerDirectory node, int group) {
+        isFollower = true;
+        onNewConnection = () -> node.onNewConnection.run();
+        node.followers.put(group, this);
+        scheduler.after(
+                0,
+                () ->
+                        node.featuresConnection.forEach(
+                                (peer, connection) ->
+                                        node.latest(peer)
+                                                .ifPresent(
+                                                        info ->
+                                                                record(
+                                                                        peer,
+                                                                        connection,
+                                                                        forGroup(
+                                                                                        ofNode(
+                                                                                                info),
+                                                                                        info,
+                                                                                        group)
+                                                                                .clearClockMillis()
+                                                                                .build()))));
+        return () -> node.followers.remove(group, this);
+    }
+
+    /** A report without the fields that belong to the namespace {@code default}. */
+    private static NodeInfo ofNode(NodeInfo info) {
+        return info.toBuilder()
+                .clearNamespaces()
+                .clearBoot()
+                .clearDigests()
+                .clearSharedSettings()
+                .clearUsersRevision()
+                .clearNeedsPerson()
+                .clearDecidedAsLeader()
+                .build();
+    }
+
+    private static NodeInfo.Builder forGroup(NodeInfo ofNode, NodeInfo info, int group) {
+        return ofNode.toBuilder()
+                .mergeFrom(
+                        info.getNamespacesOrDefault(group, NamespaceInfo.getDefaultInstance())
+                                .getGroup());
+    }
+
+    /** Adds what this directory knows of its own node. */
+    public void describeSelf(NodeInfo.Builder info) {
+        info.setBoot(ownBoot).setClientAddress(clientAddress(self));
+        Optional.ofNullable(frontEnds.get(self))
+                .ifPresent(own -> info.getFrontEndsBuilder().putAllAddresses(own));
+    }
+
+    /** A peer's last report, however old. */
+    public Optional<NodeInfo> latest(NodeId peer) {
+        return Optional.ofNullable(latest.get(peer));
     }
 
     /**
@@ -112,9 +179,12 @@ public final class PeerDirectory {
         return ownBoot;
     }
 
-    /** Whether a peer's last report had its boot, which those of 0.3.0 and older lack. */
+    /**
+     * Whether a peer's build reports its boot. Those of 0.3.0 and older do not, and have no
+     * namespaces.
+     */
     public boolean reportsBoot(NodeId peer) {
-        return boots.containsKey(peer);
+        return isFollower || boots.containsKey(peer);
     }
 
     /**
@@ -202,11 +272,6 @@ public final class PeerDirectory {
         frontEnds.put(self, Map.copyOf(addresses));
     }
 
-    Optional<FrontEndList> ownFrontEnds() {
-        return Optional.ofNullable(frontEnds.get(self))
-                .map(own -> FrontEndList.newBuilder().putAllAddresses(own).build());
-    }
-
     String clientAddress(NodeId node) {
         return clientAddresses.getOrDefault(node, "");
     }
@@ -255,7 +320,8 @@ public final class PeerDirectory {
                 .map(digest -> Bytes.wrap(digest.toByteArray()));
     }
 
-    private Optional<NodeInfo> recent(NodeId peer) {
+    /** A peer's last report; empty if it is more than a few seconds old. */
+    public Optional<NodeInfo> recent(NodeId peer) {
         return Optional.ofNullable(reports.get(peer))
                 .filter(report -> scheduler.nanoTime() - report.receivedNanos() < RECENT_NANOS)
                 .map(Report::info);
@@ -309,6 +375,17 @@ public final class PeerDirectory {
             clockListeners.forEach(listener -> listener.accept(peer, info.getClockMillis()));
         }
         reportListeners.forEach(listener -> listener.accept(peer, info));
+        if (isFollower) {
+            return;
+        }
+        latest.put(peer, info);
+        if (!followers.isEmpty()) {
+            NodeInfo ofNode = ofNode(info);
+            followers.forEach(
+                    (group, follower) ->
+                            follower.record(
+                                    peer, connection, forGroup(ofNode, info, group).build()));
+        }
         if (!info.getBuild().isEmpty()
                 && !info.getBuild().equals(builds.put(peer, info.getBuild()))) {
             LOG.info("node {} sees that node {} runs version {}", self, peer, info.getBuild());
@@ -323,5 +400,6 @@ public final class PeerDirectory {
     void forgetFeatures(NodeId peer) {
         featuresConnection.remove(peer);
         features.remove(peer);
+        followers.values().forEach(follower -> follower.forgetFeatures(peer));
     }
 }

@@ -11,6 +11,7 @@ import io.quorate.kv.KvException;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Version;
 import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.peer.v1.NodeInfoRequest;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * brings back an old clock reading, or the features of a build that the peer no longer runs.
  */
 @Singleton
+@NodeWide
 @Replicated
 public final class PeerExchange implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(PeerExchange.class);
@@ -181,12 +183,10 @@ public final class PeerExchange implements NodeService {
                 NodeInfo.newBuilder()
                         .setRequestId(request.getId())
                         .setBuild(Version.TEXT)
-                        .setBoot(directory.ownBoot())
                         .setFeatures(directory.ownFeatures().toMessage())
                         .setCarriedBytesMax(transport.carriedBytesMax())
-                        .setClockMillis(scheduler.wallMillis())
-                        .setClientAddress(directory.clientAddress(sender.config().self()));
-        directory.ownFrontEnds().ifPresent(info::setFrontEnds);
+                        .setClockMillis(scheduler.wallMillis());
+        directory.describeSelf(info);
         parts.forEach(part -> part.addTo(info));
         sender.send(
                 ReservedGroups.NODE_INFO, peer, PeerSender.RESPONSE, info.build().toByteArray());

@@ -184,7 +184,7 @@ public final class MemberPrograms {
                     + name
                     + "', only "
                     + names().stream()
-                            .filter(each -> !each.equals(Features.USERS_PROGRAM))
+                            .filter(each -> !Features.NODE_PROGRAMS.contains(each))
                             .collect(Collectors.joining(", "))
                     + "; start every node with its jar in QUORATE_PLUGINS";
         }

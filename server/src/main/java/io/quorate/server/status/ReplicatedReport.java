@@ -4,10 +4,10 @@ import io.micronaut.core.annotation.Order;
 import io.micronaut.core.order.Ordered;
 import io.quorate.admin.status.MemberReport;
 import io.quorate.api.Member;
-import io.quorate.api.Transport;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerDirectory;
@@ -28,11 +28,12 @@ final class ReplicatedReport implements EngineReport {
     ReplicatedReport(
             NodeConfig config,
             SwitchableEngine engine,
-            Transport transport,
+            Group group,
             PeerDirectory peers,
             OwnHealth health) {
         this.config = config;
-        this.member = new MemberReport(engine, transport::links, peers::clientAddress);
+        this.member =
+                new MemberReport(engine, group.context().transport()::links, peers::clientAddress);
         this.peers = peers;
         this.health = health;
     }

@@ -1,20 +1,20 @@
 package io.quorate.server.users;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.admin.v1.UserTable;
-import io.quorate.api.Bytes;
-import io.quorate.kv.KvLimits;
-import io.quorate.kv.ProgramCall;
-import io.quorate.kv.program.EarlyListener;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.peer.Features;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
+import io.quorate.server.record.RecordCalls;
+import io.quorate.server.record.RecordFeed;
+import io.quorate.server.record.StoredRecord;
 import io.quorate.server.status.EngineReport;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,11 +35,10 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
     private static final long FIRST_READ_POLL_MILLIS = 100;
     private static final long NEVER = -1;
 
-    private final VersionedStore store;
-    private final KvLimits limits;
+    private final RecordFeed feed;
     private final PeerDirectory peers;
     private final Scheduler scheduler;
-    private final UserCalls calls;
+    private final RecordCalls calls;
     private final SharedAttempt once;
     private final SharedAttempt withRetries;
     private final AtomicReference<UserIndex> index = new AtomicReference<>(UserIndex.EMPTY);
@@ -47,50 +46,27 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
     /** The peers' highest revision before the last linearizable read began. */
     private final AtomicLong confirmedFor = new AtomicLong(NEVER);
 
-    private Runnable stopListening = () -> {};
-
     StoredUsers(KvGroup group, VersionedStore store, EngineReport report) {
-        this.store = store;
-        this.limits = group.node().config().kvLimits();
+        this.feed =
+                new RecordFeed(
+                        Features.USERS_PROGRAM, group, store, record -> adopt(tableOf(record)));
         this.peers = group.node().peers();
         this.scheduler = group.node().scheduler();
-        this.calls = new UserCalls(group, report::missingVoters);
+        this.calls = new RecordCalls(Features.USERS_PROGRAM, group, report::missingVoters);
         this.once = new SharedAttempt(() -> confirmBy(calls::readOnce));
         this.withRetries = new SharedAttempt(this::read);
     }
 
     @Override
     public void start() {
-        stopListening = store.programs().listen(UsersProgram.NAME, new Changes());
-        loadApplied();
+        feed.start();
         scheduler.after(0, this::confirmEarly);
         peers.onClock((peer, millis) -> followPeers());
     }
 
     @Override
     public void stop() {
-        stopListening.run();
-    }
-
-    private final class Changes implements EarlyListener {
-
-        @Override
-        public void onEvents(long version, List<Bytes> events) {
-            events.forEach(record -> adopt(UserRecords.table(record.asByteBuffer())));
-        }
-
-        @Override
-        public void onGap(long version) {
-            loadApplied();
-        }
-    }
-
-    private void loadApplied() {
-        if (store.programs().used().containsKey(UsersProgram.NAME)) {
-            ProgramCall read = new ProgramCall(UsersProgram.NAME, List.of());
-            Bytes record = store.programs().query(read, limits, scheduler.wallMillis());
-            adopt(UserRecords.table(record.asByteBuffer()));
-        }
+        feed.stop();
     }
 
     /**
@@ -116,15 +92,30 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
         }
     }
 
-    private CompletionStage<UserTable> confirmBy(Supplier<CompletionStage<UserTable>> read) {
+    private CompletionStage<UserTable> confirmBy(Supplier<CompletionStage<StoredRecord>> read) {
         long ofPeers = peers.usersRevision();
         return read.get()
+                .thenApply(StoredUsers::tableOf)
                 .thenApply(
                         table -> {
                             adopt(table);
                             confirmedFor.accumulateAndGet(ofPeers, Math::max);
                             return table;
                         });
+    }
+
+    /** A table that cannot be read has no users, and admits nobody. */
+    private static UserTable tableOf(StoredRecord record) {
+        try {
+            return UserTable.parseFrom(record.body()).toBuilder()
+                    .setRevision(record.revision())
+                    .build();
+        } catch (InvalidProtocolBufferException e) {
+            return UserTable.newBuilder()
+                    .setRevision(record.revision())
+                    .setLoginRequired(true)
+                    .build();
+        }
     }
 
     void adopt(UserTable table) {
@@ -143,7 +134,7 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
         return index().table().getRevision();
     }
 
-    UserCalls calls() {
+    RecordCalls calls() {
         return calls;
     }
 

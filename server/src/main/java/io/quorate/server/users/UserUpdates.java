@@ -77,7 +77,13 @@ final class UserUpdates {
         List<UserChanges.Change> changes = UserChanges.between(before, after);
         OptionalLong revision;
         try {
-            revision = await(stored.calls().write(after), true);
+            revision =
+                    await(
+                            stored.calls()
+                                    .write(
+                                            after.getRevision(),
+                                            after.toBuilder().clearRevision().build()),
+                            true);
         } catch (KvFailure e) {
             changes.forEach(change -> audit.recordAlways(who, event(change, e)));
             throw e;

@@ -1,8 +1,7 @@
-package io.quorate.server.users;
+package io.quorate.server.record;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorate.admin.v1.UserTable;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -12,6 +11,7 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.protocol.batch.ProgramCalls;
+import io.quorate.kv.v1.ProgramCall;
 import io.quorate.kv.v1.QueryReply;
 import io.quorate.kv.v1.QueryRequest;
 import io.quorate.server.group.KvGroup;
@@ -28,20 +28,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The calls of {@link UsersProgram} that a node makes for itself. Thread-safe. */
-final class UserCalls {
+/** The calls of a {@link RecordProgram} that a node makes for itself. Thread-safe. */
+public final class RecordCalls {
 
     private static final long PEER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final QueryRequest QUERY =
-            QueryRequest.newBuilder().setProgramCall(UserRecords.READ).build();
 
+    private final QueryRequest query;
     private final NodeId self;
     private final KvGroup group;
     private final KvService own;
     private final CallLoop loop;
     private final ProgramCalls retrying;
 
-    UserCalls(KvGroup group, Supplier<Optional<String>> whyNobodyLeads) {
+    public RecordCalls(String program, KvGroup group, Supplier<Optional<String>> whyNobodyLeads) {
+        this.query =
+                QueryRequest.newBuilder()
+                        .setProgramCall(ProgramCall.newBuilder().setProgram(program))
+                        .build();
         this.self = group.node().config().self();
         this.group = group;
         this.own =
@@ -53,32 +56,39 @@ final class UserCalls {
         this.retrying = new ProgramCalls(new LeaderFirst(), loop);
     }
 
-    boolean knowsLeader() {
+    public boolean knowsLeader() {
         EngineStatus status = group.engine().status();
         return status.leading() || status.leader().isPresent();
     }
 
     /** One linearizable read of this node's own state. */
-    CompletionStage<UserTable> readHere() {
-        return own.call(KvMethod.QUERY, QUERY).thenApply(reply -> table(reply.getReply()));
+    public CompletionStage<StoredRecord> readHere() {
+        return own.call(KvMethod.QUERY, query).thenApply(reply -> decode(reply.getReply()));
     }
 
     /** One linearizable read. */
-    CompletionStage<UserTable> readOnce() {
-        return query().thenApply(reply -> table(reply.getReply()));
+    public CompletionStage<StoredRecord> readOnce() {
+        return query().thenApply(reply -> decode(reply.getReply()));
     }
 
     /** A linearizable read, with retries. */
-    CompletionStage<UserTable> read() {
-        return onLoop(() -> retrying.query(UserRecords.READ)).thenApply(UserCalls::table);
+    public CompletionStage<StoredRecord> read() {
+        return onLoop(() -> retrying.query(query.getProgramCall())).thenApply(RecordCalls::decode);
     }
 
     /**
-     * Stores a table, and returns its new revision; empty if another change came first. Only one
-     * write may run at a time.
+     * Replaces the record of a revision, and returns the new one; empty if another change came
+     * first. Only one write may run at a time.
      */
-    CompletionStage<OptionalLong> write(UserTable table) {
-        return onLoop(() -> retrying.write(UserRecords.write(table)))
+    public CompletionStage<OptionalLong> write(long revision, Message body) {
+        ProgramCall call =
+                query.getProgramCall().toBuilder()
+                        .addArguments(
+                                ByteString.copyFrom(
+                                        RecordProgram.revision(revision).asByteBuffer()))
+                        .addArguments(body.toByteString())
+                        .build();
+        return onLoop(() -> retrying.write(call))
                 .thenApply(
                         reply ->
                                 reply.isEmpty()
@@ -87,7 +97,7 @@ final class UserCalls {
     }
 
     /** Completes once each member has applied all earlier changes, or has failed to answer. */
-    CompletableFuture<Void> awaitMembers() {
+    public CompletableFuture<Void> awaitMembers() {
         return CompletableFuture.allOf(
                 group.engine().status().membership().members().stream()
                         .map(Member::id)
@@ -101,8 +111,8 @@ final class UserCalls {
         Optional<NodeId> leader = group.engine().status().leader().filter(this::isReachablePeer);
         return leader.isPresent()
                 ? queryAt(leader.get())
-                        .exceptionallyCompose(failure -> own.call(KvMethod.QUERY, QUERY))
-                : own.call(KvMethod.QUERY, QUERY);
+                        .exceptionallyCompose(failure -> own.call(KvMethod.QUERY, query))
+                : own.call(KvMethod.QUERY, query);
     }
 
     private boolean isReachablePeer(NodeId node) {
@@ -110,20 +120,20 @@ final class UserCalls {
     }
 
     private CompletableFuture<QueryReply> queryAt(NodeId peer) {
-        return group.peerForwarding().call(peer, KvMethod.QUERY, QUERY, PEER_TIMEOUT_NANOS);
+        return group.peerForwarding().call(peer, KvMethod.QUERY, query, PEER_TIMEOUT_NANOS);
     }
 
     private <T> CompletionStage<T> onLoop(Supplier<CompletionStage<T>> call) {
         return CompletableFuture.supplyAsync(call, loop).thenCompose(Function.identity());
     }
 
-    private static UserTable table(ByteString record) {
-        return UserRecords.table(record.asReadOnlyByteBuffer());
+    private static StoredRecord decode(ByteString record) {
+        return StoredRecord.decode(record.asReadOnlyByteBuffer());
     }
 
     private final class LeaderFirst implements KvService {
 
-        // The cast is safe: the only query is QUERY.
+        // The cast is safe: the only query is that of the record.
         @SuppressWarnings("unchecked")
         @Override
         public <Q extends Message, A extends Message> CompletionStage<A> call(

@@ -1,15 +1,9 @@
-package io.quorate.server.node;
+package io.quorate.server.lifecycle;
 
 import com.google.common.collect.Lists;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.exceptions.BeanContextException;
-import io.quorate.api.NodeId;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.disk.DiskMonitor;
-import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.Replicated;
-import io.quorate.server.repair.NodeRepair;
-import io.quorate.server.thread.ThreadScheduler;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,27 +12,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The container of one node's parts. It creates the beans, starts the {@link NodeService}s by
- * phase, and stops them in the reverse order. Then Micronaut closes the remaining resources, each
- * before those that it depends on.
+ * The container of a node's parts, or of those of one further namespace at that node. It creates
+ * the beans, starts the {@link NodeService}s by phase, and stops them in the reverse order. Then
+ * Micronaut closes the remaining resources, each before those that it depends on.
  */
-final class Container implements AutoCloseable {
+public final class Container implements AutoCloseable {
+
+    /** The name of the dependency injection property that says which kind a container is. */
+    static final String SCOPE = "quorate.scope";
+
     private static final Logger LOG = LoggerFactory.getLogger(Container.class);
 
-    private final NodeId self;
+    private final String name;
     private final ApplicationContext context;
+    private final List<Object> borrowed;
     private final List<NodeService> services = new CopyOnWriteArrayList<>();
 
-    Container(NodeConfig config, NodeRepair repair, NodeParts parts) {
-        this.self = config.self();
-        ThreadScheduler scheduler = new ThreadScheduler();
-        services.add(scheduler);
-        // Created outside the container: it must check the disk before any bean opens a file.
-        DiskMonitor disk = new DiskMonitor(config, scheduler);
+    private Container(
+            String name, String scope, NodeConfig config, List<Object> own, List<Object> borrowed) {
+        this.name = name;
+        this.borrowed = borrowed;
+        own.stream()
+                .filter(NodeService.class::isInstance)
+                .map(NodeService.class::cast)
+                .forEach(this::add);
         this.context =
                 ApplicationContext.builder()
-                        .singletons(config, self, repair, repair.probes(), parts, scheduler, disk)
-                        .properties(Map.of(Replicated.MODE, config.mode().name()))
+                        .singletons(config, config.self())
+                        .singletons(own.toArray())
+                        .singletons(borrowed.toArray())
+                        .properties(Map.of(Replicated.MODE, config.mode().name(), SCOPE, scope))
                         .enableDefaultPropertySources(false)
                         .deduceEnvironment(false)
                         .banner(false)
@@ -46,11 +49,36 @@ final class Container implements AutoCloseable {
     }
 
     /**
+     * @param own the parts that are created outside the container
+     */
+    public static Container ofNode(NodeConfig config, List<Object> own) {
+        return new Container("node " + config.self(), "node", config, own, List.of());
+    }
+
+    /**
+     * @param borrowed parts of the node, which this container neither starts nor stops
+     */
+    public static Container ofNamespace(
+            String namespace, NodeConfig config, List<Object> own, List<Object> borrowed) {
+        return new Container(
+                "namespace " + namespace + " at node " + config.self(),
+                "namespace",
+                config,
+                own,
+                borrowed);
+    }
+
+    /** A part of the started container. The first call for a type may block. */
+    public <T> T part(Class<T> type) {
+        return context.getBean(type);
+    }
+
+    /**
      * Creates and starts all parts. If one fails, the others are closed.
      *
      * @throws RuntimeException as the part threw it
      */
-    <T> T start(Class<T> root) {
+    public <T> T start(Class<T> root) {
         try {
             context.start();
             T bean = context.getBean(root);
@@ -69,7 +97,7 @@ final class Container implements AutoCloseable {
     }
 
     private void add(NodeService service) {
-        if (!services.contains(service)) {
+        if (!services.contains(service) && !borrowed.contains(service)) {
             services.add(service);
             services.sort(Comparator.comparing(NodeService::phase));
         }
@@ -91,13 +119,13 @@ final class Container implements AutoCloseable {
             try {
                 service.stop();
             } catch (RuntimeException e) {
-                LOG.warn("a part of node {} failed to stop", self, e);
+                LOG.warn("a part of {} failed to stop", name, e);
             }
         }
         services.clear();
         if (context.isRunning()) {
             context.close();
-            LOG.info("node {} has stopped", self);
+            LOG.info("{} has stopped", name);
         }
     }
 }

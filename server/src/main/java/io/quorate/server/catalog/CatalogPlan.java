@@ -1,0 +1,102 @@
+package io.quorate.server.catalog;
+
+import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceCatalog;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.placement.Assignment;
+import io.quorate.runtime.placement.Plan;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The catalog as the plan that each node's replicas follow. */
+public final class CatalogPlan implements Plan {
+
+    private record Assignments(long revision, List<Assignment> all) {}
+
+    private final Catalog catalog;
+    private final Supplier<Membership> cluster;
+    private volatile Assignments cached = new Assignments(0, List.of());
+
+    public CatalogPlan(Catalog catalog, Supplier<Membership> cluster) {
+        this.catalog = catalog;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public List<Assignment> known() {
+        NamespaceCatalog known = catalog.known();
+        Assignments last = cached;
+        if (last.revision() != known.getRevision()) {
+            last = new Assignments(known.getRevision(), assignments(known).toList());
+            cached = last;
+        }
+        return last.all();
+    }
+
+    private static Stream<Assignment> assignments(NamespaceCatalog catalog) {
+        return Stream.concat(
+                catalog.getNamespacesList().stream().map(CatalogPlan::assignmentOf),
+                catalog.getDeletedMap().keySet().stream().sorted().map(Assignment::deleted));
+    }
+
+    private static Assignment assignmentOf(Namespace namespace) {
+        Assignment.Phase phase =
+                switch (namespace.getPhase()) {
+                    case FOUNDING -> Assignment.Phase.FOUNDING;
+                    case MOVING, UNRECOGNIZED -> Assignment.Phase.MOVING;
+                    case SETTLED -> Assignment.Phase.SETTLED;
+                };
+        return new Assignment(
+                namespace.getGroup(),
+                phase,
+                Optional.of(NodeId.of(namespace.getFounder())),
+                namespace.getNodesList().stream().map(NodeId::of).toList());
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+        return cluster.get().members().stream().map(Member::id).toList();
+    }
+
+    @Override
+    public CompletionStage<Optional<Assignment>> read(int group) {
+        return catalog.read()
+                .thenApply(
+                        current ->
+                                assignments(current)
+                                        .filter(each -> each.group() == group)
+                                        .findFirst());
+    }
+
+    @Override
+    public CompletionStage<?> advance(Assignment seen, Assignment.Phase next) {
+        return catalog.change(
+                current -> {
+                    for (Namespace.Builder namespace : current.getNamespacesBuilderList()) {
+                        if (namespace.getGroup() == seen.group()
+                                && assignmentOf(namespace.build()).equals(seen)) {
+                            namespace
+                                    .setPhase(Namespace.Phase.valueOf(next.name()))
+                                    .setReady(
+                                            namespace.getReady()
+                                                    || next == Assignment.Phase.SETTLED);
+                        }
+                    }
+                });
+    }
+
+    /** Counts a new log of a node, and returns its number. */
+    public CompletionStage<Integer> numberLog(NodeId node) {
+        return catalog.change(
+                        current ->
+                                current.putLogs(
+                                        node.value(),
+                                        current.getLogsOrDefault(node.value(), 0) + 1))
+                .thenApply(stored -> stored.getLogsOrThrow(node.value()));
+    }
+}

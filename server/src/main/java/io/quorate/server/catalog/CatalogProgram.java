@@ -1,0 +1,12 @@
+package io.quorate.server.catalog;
+
+import io.quorate.server.peer.Features;
+import io.quorate.server.record.RecordProgram;
+
+/** Stores the catalog of namespaces. */
+public final class CatalogProgram extends RecordProgram {
+
+    public CatalogProgram() {
+        super(Features.CATALOG_PROGRAM, "namespaces");
+    }
+}

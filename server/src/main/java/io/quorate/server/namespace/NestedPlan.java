@@ -1,0 +1,66 @@
+package io.quorate.server.namespace;
+
+import io.quorate.api.EngineProvider;
+import io.quorate.api.Member;
+import io.quorate.api.NodeLimits;
+import io.quorate.api.Providers;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Settings;
+import io.quorate.api.StorageProvider;
+import io.quorate.api.SubmitLimits;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.node.NestedNode;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.Part;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Derives the configuration of the node that hosts further namespaces from that of the server. */
+final class NestedPlan {
+
+    private static final String LOG_FOLDER = "log";
+
+    private NestedPlan() {}
+
+    static ReplicaRuntime.NodePlan of(NodeConfig config, HistoryGate transport) {
+        Member self = NestedNode.voter(config.self());
+        NodeLimits usual = NodeLimits.DEFAULT;
+        StorageProvider wal = Providers.storages().named("wal");
+        return new ReplicaRuntime.NodePlan(
+                config.cluster(),
+                self,
+                List.of(self),
+                config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER).resolve(LOG_FOLDER),
+                Settings.of(
+                        wal,
+                        config.storage().equals(wal.name())
+                                ? config.settingsOf(Part.STORAGE)
+                                : Map.of()),
+                engineSettings(config),
+                NestedNode.transportsOn(transport),
+                config.engineLimits(),
+                SubmitLimits.DEFAULT,
+                usual.withRequestBytes(
+                        Math.max(
+                                usual.requestBytesMax(),
+                                4L * config.engineLimits().commandBytesMax())),
+                true,
+                Set.of());
+    }
+
+    /**
+     * The node's settings, without its quorums and priorities, which are meant for the first group.
+     */
+    private static Map<String, Map<String, String>> engineSettings(NodeConfig config) {
+        Map<String, Map<String, String>> byEngine = new TreeMap<>();
+        for (EngineProvider engine : Providers.engines().all()) {
+            Map<String, String> settings = new TreeMap<>(config.engineSettings(engine.name()));
+            settings.keySet().removeAll(engine.groupSettings());
+            settings.remove("priority");
+            byEngine.put(engine.name(), settings);
+        }
+        return byEngine;
+    }
+}

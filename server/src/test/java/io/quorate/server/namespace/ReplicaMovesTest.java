@@ -1,0 +1,98 @@
+package io.quorate.server.namespace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.quorate.api.Bytes;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.group.KvGroup;
+import io.quorate.server.kv.Failures;
+import io.quorate.server.kv.MethodTable;
+import io.quorate.server.node.TestNamespaces;
+import io.quorate.server.node.TestNodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReplicaMovesTest {
+
+    private static final Bytes KEY = Bytes.utf8("key");
+
+    @TempDir Path directory;
+
+    @Test
+    void dataFollowsTheCatalogAndSurvivesALostFolder() throws IOException {
+        try (TestNodes nodes = TestNodes.replicated(directory, 4)) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            nodes.leader();
+            assertThat(folderOf(nodes, 1)).doesNotExist();
+            namespaces.create("shop", "paxos", 1, 2, 3);
+            namespaces.create("jobs", "raft", 2, 3, 4);
+            put(namespaces, 2, "shop", "s");
+            put(namespaces, 2, "jobs", "j");
+
+            namespaces.move("shop", 2, 3, 4);
+            TestNodes.await(() -> !Files.exists(folderOf(nodes, 1).resolve("1")));
+            awaitValue(namespaces, 4, "shop", "s");
+
+            Path lost = folderOf(nodes, 3);
+            nodes.stop(3);
+            DurableFiles.deleteTree(lost);
+            nodes.start(3);
+            awaitValue(namespaces, 3, "shop", "s");
+            awaitValue(namespaces, 3, "jobs", "j");
+
+            namespaces.change(
+                    1,
+                    catalog ->
+                            catalog.putDeleted(1, catalog.getNamespaces(0).getId())
+                                    .removeNamespaces(0));
+            TestNodes.await(() -> !Files.exists(folderOf(nodes, 4).resolve("1")));
+            awaitValue(namespaces, 4, "jobs", "j");
+        }
+    }
+
+    private static Path folderOf(TestNodes nodes, int node) {
+        return nodes.node(node).config().dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER);
+    }
+
+    /** Retries through changes of the leader, which balancing causes. */
+    private static void put(TestNamespaces namespaces, int node, String namespace, String value) {
+        KvService service =
+                namespaces
+                        .part(node, namespace, KvGroup.class)
+                        .forwardingFor(
+                                new MethodTable(new Failures(member -> "")),
+                                member -> "",
+                                member -> "");
+        WriteRequest.Builder write = WriteRequest.newBuilder();
+        write.getPutBuilder()
+                .setColumnFamily("default")
+                .setKey(ByteString.copyFromUtf8("key"))
+                .setValue(ByteString.copyFromUtf8(value));
+        TestNodes.await(
+                () ->
+                        service.call(KvMethod.WRITE, write.build())
+                                .handle((reply, failure) -> failure == null)
+                                .toCompletableFuture()
+                                .join());
+    }
+
+    private static void awaitValue(
+            TestNamespaces namespaces, int node, String namespace, String value) {
+        TestNodes.await(
+                () ->
+                        namespaces
+                                .part(node, namespace, VersionedStore.class)
+                                .get("default", KEY)
+                                .equals(Optional.of(Bytes.utf8(value))));
+    }
+}

@@ -1,0 +1,91 @@
+package io.quorate.server.node;
+
+import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceCatalog;
+import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.OpenNamespaces;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Creates and moves the namespaces of {@link TestNodes} by editing their catalog. */
+public final class TestNamespaces {
+
+    private final TestNodes nodes;
+
+    public TestNamespaces(TestNodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /** A part of a node, and of its namespace {@code default}. */
+    public <T> T part(int node, Class<T> type) {
+        return nodes.node(node).part(type);
+    }
+
+    /** A part of a node's running replica. */
+    public <T> T part(int node, String namespace, Class<T> type) {
+        TestNodes.await(() -> runs(node, namespace));
+        return part(node, OpenNamespaces.class).get(namespace).orElseThrow().part(type);
+    }
+
+    public boolean runs(int node, String namespace) {
+        return part(node, OpenNamespaces.class).get(namespace).isPresent();
+    }
+
+    /** Creates a namespace at the first of its nodes, and waits until it is ready. */
+    public void create(String name, String engine, Integer... replicas) {
+        change(
+                replicas[0],
+                catalog ->
+                        catalog.addNamespaces(
+                                Namespace.newBuilder()
+                                        .setName(name)
+                                        .setGroup(
+                                                1
+                                                        + catalog.getNamespacesCount()
+                                                        + catalog.getDeletedCount())
+                                        .setId(name.hashCode())
+                                        .setEngine(engine)
+                                        .setFounder(replicas[0])
+                                        .addAllNodes(List.of(replicas))
+                                        .setHistoryVersions(10_000)
+                                        .setHistoryBytes(8 << 20)));
+        awaitSettled(replicas[0], name);
+    }
+
+    /** Gives a namespace other nodes, at the first of them, and waits until it is there. */
+    public void move(String name, Integer... replicas) {
+        edit(
+                replicas[0],
+                name,
+                namespace ->
+                        namespace
+                                .clearNodes()
+                                .addAllNodes(List.of(replicas))
+                                .setPhase(Namespace.Phase.MOVING));
+        awaitSettled(replicas[0], name);
+    }
+
+    public void edit(int node, String name, Consumer<Namespace.Builder> edit) {
+        change(
+                node,
+                catalog ->
+                        catalog.getNamespacesBuilderList().stream()
+                                .filter(each -> each.getName().equals(name))
+                                .forEach(edit));
+    }
+
+    public void change(int node, Consumer<NamespaceCatalog.Builder> edit) {
+        Catalog catalog = part(node, Catalog.class);
+        catalog.change(edit)
+                .thenCompose(stored -> catalog.awaitMembers())
+                .toCompletableFuture()
+                .join();
+    }
+
+    private void awaitSettled(int node, String name) {
+        Catalog catalog = part(node, Catalog.class);
+        TestNodes.await(
+                () -> catalog.known(name).orElseThrow().getPhase() == Namespace.Phase.SETTLED);
+        catalog.awaitMembers().toCompletableFuture().join();
+    }
+}
