@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The users of a node: the content of one file. */
 public final class Users implements UserLookup {
@@ -40,28 +41,60 @@ public final class Users implements UserLookup {
         }
     }
 
-    /** Whether a line names this user. */
+    /** Whether a line without a namespace names this user. */
     public boolean has(String name) {
-        return tokens.containsKey(name)
-                || certificates.stream().anyMatch(line -> line.user().name().equals(name));
+        return has(name, Optional.empty());
     }
 
+    /** Whether a line names this user and this namespace. */
+    public boolean has(String name, Optional<String> namespace) {
+        return Stream.concat(tokens.getOrDefault(name, List.of()).stream(), certificates.stream())
+                .map(Credential::user)
+                .anyMatch(user -> user.name().equals(name) && user.namespace().equals(namespace));
+    }
+
+    /** Finds a caller by the lines without a namespace. */
     @Override
     public Finding find(Caller caller, Instant now) {
+        return find(caller, now, Optional.empty());
+    }
+
+    /** Finds a caller by the lines with this namespace. */
+    public Finding find(Caller caller, Instant now, Optional<String> namespace) {
         if (caller.token().isPresent()) {
-            return byToken(caller.token().get(), now);
+            return byToken(caller.token().get(), now, namespace);
         }
         return caller.certificate()
-                .map(this::byCertificate)
+                .map(names -> byCertificate(names, namespace))
                 .orElseGet(() -> Finding.nobody("a token or a certificate is needed here"));
     }
 
-    private Finding byToken(String token, Instant now) {
+    /** The users of all lines that match a caller, in any namespace, also if they have expired. */
+    public List<User> matching(Caller caller) {
+        Stream<? extends Credential> lines =
+                caller.token().isPresent()
+                        ? linesOf(caller.token().get()).stream()
+                        : certificates.stream()
+                                .filter(line -> caller.certificate().filter(line::is).isPresent());
+        return lines.map(Credential::user).toList();
+    }
+
+    private List<Credential.ByToken> linesOf(String token) {
         byte[] presented = TokenText.hash(token);
-        String name = TokenText.name(token).orElse("");
-        boolean expired = false;
-        for (Credential.ByToken known : tokens.getOrDefault(name, List.of())) {
+        List<Credential.ByToken> lines = new ArrayList<>(1);
+        for (Credential.ByToken known :
+                tokens.getOrDefault(TokenText.name(token).orElse(""), List.of())) {
             if (known.isHash(presented)) {
+                lines.add(known);
+            }
+        }
+        return lines;
+    }
+
+    private Finding byToken(String token, Instant now, Optional<String> namespace) {
+        boolean expired = false;
+        for (Credential.ByToken known : linesOf(token)) {
+            if (known.user().namespace().equals(namespace)) {
                 if (!known.hasExpired(now)) {
                     return Finding.of(known.user());
                 }
@@ -71,12 +104,12 @@ public final class Users implements UserLookup {
         return Finding.nobody(expired ? "the token has expired" : "the token is not known here");
     }
 
-    private Finding byCertificate(CertificateOwner names) {
+    private Finding byCertificate(CertificateOwner names, Optional<String> namespace) {
         Optional<User> strongest = Optional.empty();
         for (Credential.ByCertificate known : certificates) {
             boolean isStronger =
                     strongest.isEmpty() || known.user().role().includes(strongest.get().role());
-            if (isStronger && known.is(names)) {
+            if (isStronger && known.user().namespace().equals(namespace) && known.is(names)) {
                 strongest = Optional.of(known.user());
             }
         }

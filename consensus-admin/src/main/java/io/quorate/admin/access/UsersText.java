@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 
@@ -23,6 +24,7 @@ import javax.security.auth.x500.X500Principal;
  * NAME ROLE token sha256:HEX [until 2027-01-31]
  * NAME ROLE uri quorate://my-cluster/node/*
  * NAME ROLE subject CN=backup, O=example
+ * NAME ROLE namespace shop token sha256:HEX
  * </pre>
  *
  * <p>Messages name a wrong line by its number, and never repeat its text: that may be a token in
@@ -32,6 +34,9 @@ public final class UsersText {
 
     private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final Pattern AFTER_SUBJECT = Pattern.compile("\\s(#|until\\s+\\d)");
+    private static final Pattern NAMESPACE =
+            Pattern.compile("^(\\S+\\s+\\S+)\\s+namespace\\s+(\\S+)");
+    private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final String HASH = "sha256:";
     private static final int HASH_BYTES = 32;
     private static final String FORMS =
@@ -78,7 +83,7 @@ public final class UsersText {
         Map<String, Integer> hashes = new HashMap<>();
         String[] lines = text.split("\\R", -1);
         for (int i = 0; i < lines.length; i++) {
-            String[] words = BLANKS.split(lines[i].strip(), 4);
+            String[] words = words(lines[i].strip());
             if (words.length < 4 || words[0].startsWith("#")) {
                 continue;
             }
@@ -121,7 +126,7 @@ public final class UsersText {
         if (line.contains(UNKNOWN)) {
             throw new IllegalArgumentException("is not UTF-8: save the file as UTF-8");
         }
-        String[] words = BLANKS.split(line, 4);
+        String[] words = words(line);
         if (words.length < 4) {
             throw new IllegalArgumentException(FORMS);
         }
@@ -130,13 +135,34 @@ public final class UsersText {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("does not begin with a name: " + e.getMessage(), e);
         }
-        User user = new User(words[0], role(words[1]));
+        User user = new User(words[0], role(words[1]), namespace(line));
         return switch (words[2]) {
             case "token" -> token(user, words[3]);
             case "uri" -> uri(user, words[3]);
             case "subject" -> new Credential.BySubject(user, subject(words[3]));
             default -> throw new IllegalArgumentException(FORMS);
         };
+    }
+
+    /** The name, the role, the kind of credential and the rest. */
+    private static String[] words(String line) {
+        return BLANKS.split(NAMESPACE.matcher(line).replaceFirst("$1"), 4);
+    }
+
+    private static Optional<String> namespace(String line) {
+        Matcher option = NAMESPACE.matcher(line);
+        if (!option.find()) {
+            return Optional.empty();
+        }
+        String name = option.group(2);
+        if (name.equals("default")) {
+            throw new IllegalArgumentException("names the namespace default: leave that out");
+        }
+        if (!LABEL.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "has a namespace whose name is not 1 to 63 lower case letters, digits and -");
+        }
+        return Optional.of(name);
     }
 
     private static Role role(String word) {

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     or because the client follows redirects to the leader itself
  * @param patience the call's timeout; empty if it has none
  * @param history if the caller is a node, the ID of its history
+ * @param namespace the namespace that the client named, or that its port belongs to; it need not
+ *     exist
  */
 public record KvCaller(
         Optional<InetAddress> address,
@@ -25,7 +27,19 @@ public record KvCaller(
         Optional<KvToken> token,
         boolean forwarded,
         Optional<Duration> patience,
-        Optional<String> history) {
+        Optional<String> history,
+        Optional<String> namespace) {
+
+    /** Creates a caller that names no namespace. */
+    public KvCaller(
+            Optional<InetAddress> address,
+            Optional<CertificateNames> certificate,
+            Optional<KvToken> token,
+            boolean forwarded,
+            Optional<Duration> patience,
+            Optional<String> history) {
+        this(address, certificate, token, forwarded, patience, history, Optional.empty());
+    }
 
     /** Creates a caller that is not a node. */
     public KvCaller(
@@ -63,11 +77,19 @@ public record KvCaller(
 
     /** Returns a copy with the token of one call. */
     public KvCaller withToken(Optional<KvToken> newToken) {
-        return new KvCaller(address, certificate, newToken, forwarded, patience, history);
+        return new KvCaller(
+                address, certificate, newToken, forwarded, patience, history, namespace);
+    }
+
+    /** Returns a copy that names a namespace. */
+    public KvCaller inNamespace(String name) {
+        return new KvCaller(
+                address, certificate, token, forwarded, patience, history, Optional.of(name));
     }
 
     /** Returns a copy with this timeout. */
     public KvCaller waiting(Duration time) {
-        return new KvCaller(address, certificate, token, forwarded, Optional.of(time), history);
+        return new KvCaller(
+                address, certificate, token, forwarded, Optional.of(time), history, namespace);
     }
 }

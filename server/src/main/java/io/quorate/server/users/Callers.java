@@ -67,7 +67,10 @@ public final class Callers {
                 caller.token().isPresent()
                         ? withToken(caller.token().get(), users)
                         : caller.certificate()
-                                .flatMap(names -> users.withCertificate(names.subject()))
+                                .flatMap(
+                                        names ->
+                                                users.withCertificate(
+                                                        UserIndex.commonName(names.subject())))
                                 .or(() -> anonymous);
         return found.orElseGet(
                 () ->

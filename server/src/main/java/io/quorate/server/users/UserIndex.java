@@ -15,9 +15,11 @@ import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.Rights;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -34,6 +36,9 @@ public final class UserIndex {
 
     private static final int SUBJECTS_MAX = 10_000;
 
+    private static final Cache<X500Principal, String> COMMON_NAMES =
+            CacheBuilder.newBuilder().maximumSize(SUBJECTS_MAX).build();
+
     /** The rights are worked out at their first use, since the applying thread builds the index. */
     private record Entry(StoredUser user, Supplier<Rights> lazily) {
         Rights rights() {
@@ -46,8 +51,8 @@ public final class UserIndex {
     private final UserTable table;
     private final Map<String, Entry> byName = new HashMap<>();
     private final Map<ByteString, Token> byDigest = new HashMap<>();
-    private final Cache<X500Principal, String> commonNames =
-            CacheBuilder.newBuilder().maximumSize(SUBJECTS_MAX).build();
+    private final Set<String> names = new HashSet<>();
+    private final Set<ByteString> digests = new HashSet<>();
     private final Optional<Rights> anonymous;
 
     public UserIndex(UserTable table) {
@@ -56,15 +61,17 @@ public final class UserIndex {
         for (Policy policy : table.getPoliciesList()) {
             policies.put(policy.getName(), policy.getGrantsList());
         }
-        boolean storesDefault = false;
+
         for (StoredUser user : table.getUsersList()) {
-            storesDefault |= user.getName().equals(AccessControl.DEFAULT_USER);
+            names.add(user.getName());
+            digests.addAll(user.getSecrets().getPasswordsList());
+            user.getSecrets().getTokensList().forEach(token -> digests.add(token.getDigest()));
             if (!user.getDisabled()) {
                 add(user, policies);
             }
         }
         Optional<Rights> ofDefault =
-                storesDefault
+                has(AccessControl.DEFAULT_USER)
                         ? withAnyPassword(AccessControl.DEFAULT_USER)
                         : Optional.of(Rights.ofRole(AccessControl.DEFAULT_USER, KvRole.ADMIN));
         this.anonymous = table.getLoginRequired() ? Optional.empty() : ofDefault;
@@ -107,6 +114,16 @@ public final class UserIndex {
         return anonymous;
     }
 
+    /** Whether a user has this name, even a disabled one. */
+    boolean has(String name) {
+        return names.contains(name);
+    }
+
+    /** Whether a user has this token, even if it is of no use now. */
+    boolean hasToken(String text) {
+        return !digests.isEmpty() && digests.contains(Passwords.digest(KvToken.shown(text)));
+    }
+
     Optional<StoredUser> user(String name) {
         return Optional.ofNullable(byName.get(name)).map(Entry::user);
     }
@@ -129,15 +146,18 @@ public final class UserIndex {
                 isValid ? token.owner().rights() : Rights.ofUnknown("the token has expired"));
     }
 
-    Optional<Rights> withCertificate(X500Principal subject) {
-        String name = commonNames.asMap().computeIfAbsent(subject, UserIndex::commonName);
+    Optional<Rights> withCertificate(String name) {
         return Optional.ofNullable(byName.get(name))
                 .filter(entry -> entry.user().getByCertificate())
                 .map(Entry::rights);
     }
 
     /** Empty unless the subject has exactly one. */
-    private static String commonName(X500Principal subject) {
+    static String commonName(X500Principal subject) {
+        return COMMON_NAMES.asMap().computeIfAbsent(subject, UserIndex::parseCommonName);
+    }
+
+    private static String parseCommonName(X500Principal subject) {
         try {
             List<Rdn> names =
                     new LdapName(subject.getName())

@@ -29,11 +29,19 @@ public final class Rights {
     private final Optional<KvRole> role;
     private final Optional<KvFailure> refusal;
     private final StoredUser stored;
-    private final Map<Area, KeyRanges> granted = new HashMap<>();
+    private final Map<Area, KeyRanges> granted;
+    private final boolean isOperator;
 
     private Rights(
-            String user, Optional<KvRole> role, Optional<KvFailure> refusal, StoredUser stored) {
+            String user,
+            Optional<KvRole> role,
+            Optional<KvFailure> refusal,
+            StoredUser stored,
+            Map<Area, KeyRanges> granted,
+            boolean isOperator) {
         this.user = user;
+        this.granted = granted;
+        this.isOperator = isOperator;
         this.role = role;
         this.refusal = refusal;
         this.stored = stored;
@@ -42,7 +50,12 @@ public final class Rights {
     /** The rights of a user who has a role and nothing else. */
     public static Rights ofRole(String user, KvRole role) {
         return new Rights(
-                user, Optional.of(role), Optional.empty(), StoredUser.getDefaultInstance());
+                user,
+                Optional.of(role),
+                Optional.empty(),
+                StoredUser.getDefaultInstance(),
+                Map.of(),
+                operates(role));
     }
 
     /** The rights of a caller who is not admitted: none. */
@@ -51,16 +64,25 @@ public final class Rights {
                 "",
                 Optional.empty(),
                 Optional.of(KvFailure.answer(KvErrorCode.UNAUTHENTICATED, problem, false)),
-                StoredUser.getDefaultInstance());
+                StoredUser.getDefaultInstance(),
+                Map.of(),
+                false);
     }
 
     /** The rights of a stored user, whose policies have these grants. */
     public static Rights of(StoredUser user, List<Grant> ofPolicies) {
-        KvRole role =
+        Optional<KvRole> given =
                 user.getPoliciesList().contains(ROOT_POLICY)
-                        ? KvRole.ADMIN
-                        : roleNamed(user.getRole()).orElse(KvRole.MONITOR);
-        Rights rights = new Rights(user.getName(), Optional.of(role), Optional.empty(), user);
+                        ? Optional.of(KvRole.ADMIN)
+                        : roleNamed(user.getRole());
+        Rights rights =
+                new Rights(
+                        user.getName(),
+                        Optional.of(given.orElse(KvRole.MONITOR)),
+                        Optional.empty(),
+                        user,
+                        new HashMap<>(),
+                        given.filter(Rights::operates).isPresent());
         Map<Area, List<KeyRanges>> parts = new HashMap<>();
         user.getGrantsList().forEach(grant -> add(grant, parts));
         ofPolicies.forEach(grant -> add(grant, parts));
@@ -68,6 +90,37 @@ public final class Rights {
         rights.granted.replaceAll(
                 (area, keys) -> keys.union(rights.granted(area.space(), "", area.isForWriting())));
         return rights;
+    }
+
+    private static boolean operates(KvRole role) {
+        return role == KvRole.MONITOR || role.includes(KvRole.NODE);
+    }
+
+    /** The same rights for a user who is no operator, whatever its role. */
+    public Rights asTenant() {
+        return isOperator ? new Rights(user, role, refusal, stored, granted, false) : this;
+    }
+
+    /** What an operator may do in another namespace: its role and limits, without its grants. */
+    public Rights asVisitor(String name) {
+        return new Rights(
+                name,
+                role,
+                refusal,
+                stored.hasRedisLimits()
+                        ? StoredUser.newBuilder().setRedisLimits(stored.getRedisLimits()).build()
+                        : StoredUser.getDefaultInstance(),
+                Map.of(),
+                isOperator);
+    }
+
+    /**
+     * Whether the user's role counts in all namespaces, so that it may see their names and states.
+     * It does for the users of {@code default} who were given the role {@code admin}, {@code node}
+     * or {@code monitor}.
+     */
+    public boolean isOperator() {
+        return isOperator;
     }
 
     public static Optional<KvRole> roleNamed(String word) {

@@ -1,0 +1,135 @@
+package io.quorate.server.users;
+
+import static io.quorate.kv.protocol.namespace.NamespaceRouter.DEFAULT;
+
+import io.quorate.admin.access.Caller;
+import io.quorate.admin.access.User;
+import io.quorate.admin.access.Users;
+import io.quorate.api.Bytes;
+import io.quorate.kv.protocol.CertificateNames;
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.NamespacePrefix;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
+import io.quorate.server.catalog.Catalog;
+import io.quorate.server.credentials.NodeCredentials;
+import io.quorate.server.lifecycle.NodeWide;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Finds the namespace of a client at a shared port, as {@link NamespaceRouter} describes. What
+ * {@code default} or the users file knows stays theirs, so a new namespace captures no user.
+ * Thread-safe; no method blocks.
+ */
+@Singleton
+@NodeWide
+public final class NamespaceLookup {
+
+    private final Optional<? extends Supplier<Users>> file;
+    private final Supplier<UserIndex> ofDefault;
+    private final BooleanSupplier hasNamespaces;
+    private final Predicate<String> exists;
+
+    @Inject
+    NamespaceLookup(NodeCredentials credentials, StoredUsers stored, Optional<Catalog> catalog) {
+        this(
+                credentials.users(),
+                stored::index,
+                () -> catalog.isPresent() && catalog.get().known().getNamespacesCount() > 0,
+                name -> catalog.flatMap(all -> all.known(name)).isPresent());
+    }
+
+    NamespaceLookup(
+            Optional<? extends Supplier<Users>> file,
+            Supplier<UserIndex> ofDefault,
+            BooleanSupplier hasNamespaces,
+            Predicate<String> exists) {
+        this.file = file;
+        this.ofDefault = ofDefault;
+        this.hasNamespaces = hasNamespaces;
+        this.exists = exists;
+    }
+
+    /**
+     * A name that the caller gives need not exist. Any other result is in the catalog, or {@code
+     * default}.
+     */
+    public String namespaceOf(KvCaller caller) {
+        if (caller.namespace().isPresent()) {
+            return caller.namespace().get();
+        }
+        if (!hasNamespaces.getAsBoolean() || caller.history().isPresent()) {
+            return DEFAULT;
+        }
+        Caller shown = Callers.of(caller);
+        return byFile(shown)
+                .or(
+                        () ->
+                                caller.token().isPresent()
+                                        ? byToken(caller.token().get().secret())
+                                        : caller.certificate().flatMap(this::byCertificate))
+                .orElse(DEFAULT);
+    }
+
+    /**
+     * The result is in the catalog, or {@code default}.
+     *
+     * @param user {@code default} for a login with a password alone
+     */
+    public String namespaceOfLogin(String user, Bytes password) {
+        if (!hasNamespaces.getAsBoolean()) {
+            return DEFAULT;
+        }
+        return byName(user).or(() -> byPassword(user, password.toUtf8())).orElse(DEFAULT);
+    }
+
+    private Optional<String> byPassword(String user, String password) {
+        boolean mayHavePrefix =
+                Prefixes.isOnToken(password)
+                        || (user.equals(AccessControl.DEFAULT_USER) && !defaultHasPassword());
+        return byFile(new Caller(Optional.empty(), Optional.empty(), Optional.of(password)))
+                .or(() -> mayHavePrefix ? byToken(password) : Optional.empty());
+    }
+
+    /** Such a password may begin with anything, and only a slow hash would recognize it. */
+    private boolean defaultHasPassword() {
+        return ofDefault
+                .get()
+                .user(AccessControl.DEFAULT_USER)
+                .filter(user -> user.getSecrets().getPasswordsCount() > 0)
+                .isPresent();
+    }
+
+    private Optional<String> byFile(Caller caller) {
+        List<User> users = file.map(lines -> lines.get().matching(caller)).orElse(List.of());
+        return users.isEmpty()
+                ? Optional.empty()
+                : users.stream()
+                        .flatMap(user -> user.namespace().stream())
+                        .filter(exists)
+                        .findFirst()
+                        .or(() -> Optional.of(DEFAULT));
+    }
+
+    private Optional<String> byToken(String token) {
+        return NamespacePrefix.of(token)
+                .filter(exists)
+                .filter(name -> !ofDefault.get().hasToken(token));
+    }
+
+    private Optional<String> byCertificate(CertificateNames names) {
+        return Optional.of(UserIndex.commonName(names.subject()))
+                .filter(Prefixes::isOnCommonName)
+                .flatMap(this::byName);
+    }
+
+    private Optional<String> byName(String user) {
+        return NamespacePrefix.of(user).filter(exists).filter(name -> !ofDefault.get().has(user));
+    }
+}
