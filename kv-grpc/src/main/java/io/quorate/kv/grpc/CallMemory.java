@@ -25,7 +25,7 @@ final class CallMemory extends ServerStreamTracer {
             new ServerStreamTracer.Factory() {
                 @Override
                 public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-                    return new CallMemory();
+                    return new CallMemory(headers);
                 }
             };
 
@@ -40,11 +40,16 @@ final class CallMemory extends ServerStreamTracer {
     private record Counted(
             ServerCall<?, ?> call, MethodType type, BufferLimit.Share share, GrpcApi api) {}
 
+    private final Metadata headers;
     private @Nullable Counted counted;
     private long messageBytes;
     private boolean refused;
     private volatile boolean receiving;
     private volatile boolean replied;
+
+    private CallMemory(Metadata headers) {
+        this.headers = headers;
+    }
 
     /** The memory counter of the call that is being intercepted. */
     static CallMemory current() {
@@ -63,7 +68,9 @@ final class CallMemory extends ServerStreamTracer {
         MethodType type = call.getMethodDescriptor().getType();
         receiving = type != MethodType.BIDI_STREAMING;
         BufferLimit.Share share =
-                connection.openShare(() -> receiving || (replied && type == MethodType.UNARY));
+                connection.openShare(
+                        api.memoryOf(connection, headers).orElseGet(connection::buffers),
+                        () -> receiving || (replied && type == MethodType.UNARY));
         counted = new Counted(call, type, share, api);
         return share.tryAdd(BufferLimit.CALL_BYTES);
     }

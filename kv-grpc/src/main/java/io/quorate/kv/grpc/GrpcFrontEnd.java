@@ -1,5 +1,6 @@
 package io.quorate.kv.grpc;
 
+import io.grpc.BindableService;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
@@ -11,20 +12,32 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
+import io.netty.util.concurrent.EventExecutor;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.namespace.PortHost;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
-/** A gRPC server for one {@link GrpcApi}, with the node's limits, TLS and health checks. */
-public final class GrpcFrontEnd implements KvFrontEnd {
+/**
+ * A gRPC server for one {@link GrpcApi}, with the node's limits, TLS and health checks. Further
+ * ports may share its threads and its limit of connections.
+ */
+public final class GrpcFrontEnd implements PortHost {
 
     /** How long a client may be silent before the server sends it a keepalive ping. */
     private static final long KEEPALIVE_SECONDS = 60;
@@ -65,29 +78,41 @@ public final class GrpcFrontEnd implements KvFrontEnd {
     private final Optional<Http1Service> http1;
     private final HealthStatusManager health = new HealthStatusManager();
 
+    /** The front end that owns the threads; null if this one does. */
+    private final @Nullable GrpcFrontEnd owner;
+
+    private final ClosableSet<GrpcFrontEnd> furtherPorts = new ClosableSet<>();
+
     GrpcFrontEnd(FrontEndContext context, ClientBudget budget) {
         this(context, budget, new KvGrpcApi(context));
     }
 
     /** Binds the context's address, and starts to serve an API. */
-    public static KvFrontEnd serve(FrontEndContext context, GrpcApi api) {
+    public static GrpcFrontEnd serve(FrontEndContext context, GrpcApi api) {
         return new GrpcFrontEnd(context, context.budget(), api);
     }
 
     GrpcFrontEnd(FrontEndContext context, ClientBudget budget, GrpcApi api) {
+        this(context, budget, api, null);
+    }
+
+    private GrpcFrontEnd(
+            FrontEndContext context,
+            ClientBudget budget,
+            GrpcApi api,
+            @Nullable GrpcFrontEnd owner) {
         FrontEndLimits limits = budget.limits();
         int callsMax = api.callsMax(limits);
         this.api = api;
+        this.owner = owner;
         this.calls = new CallContext(api);
         this.host = context.host();
-        this.connections = new ServedConnections(budget);
+        this.connections = owner == null ? new ServedConnections(budget) : owner.connections;
         this.http1 = api.http1();
         ServerCredentials credentials =
                 http1.map(service -> SharedPort.credentials(context, connections, service))
                         .orElseGet(() -> credentials(context));
-        this.threads =
-                EventLoops.create(
-                        "kv-grpc", Math.max(2, Runtime.getRuntime().availableProcessors()));
+        this.threads = owner == null ? createThreads() : owner.threads;
         try {
             this.server =
                     NettyServerBuilder.forAddress(
@@ -105,7 +130,7 @@ public final class GrpcFrontEnd implements KvFrontEnd {
                             .addStreamTracerFactory(CallMemory.FACTORY)
                             .intercept(calls)
                             .addServices(api.services(threads))
-                            .addService(health.getHealthService())
+                            .addService(healthService())
                             .maxInboundMessageSize(context.messageBytesMax())
                             .maxConcurrentCallsPerConnection(callsMax)
                             .maxConnectionIdle(limits.idleTimeout().toNanos(), TimeUnit.NANOSECONDS)
@@ -117,10 +142,65 @@ public final class GrpcFrontEnd implements KvFrontEnd {
                             .build()
                             .start();
         } catch (IOException e) {
-            EventLoops.stop(threads);
+            releaseThreads();
             throw context.bindFailure(e.getCause() == null ? e : e.getCause());
         }
         setServing(context.node().map(KvNode::takesWrites).orElse(true));
+    }
+
+    private static EventLoopGroup createThreads() {
+        return EventLoops.create(
+                "kv-grpc", Math.max(2, Runtime.getRuntime().availableProcessors()));
+    }
+
+    private void releaseThreads() {
+        if (owner == null) {
+            EventLoops.stop(threads);
+        } else {
+            owner.furtherPorts.remove(this);
+        }
+    }
+
+    private BindableService healthService() {
+        return api.healthProbe()
+                .<BindableService>map(probe -> new ProbedHealth(probe, threads))
+                .orElseGet(health::getHealthService);
+    }
+
+    @Override
+    public KvFrontEnd openPort(FrontEndContext context) {
+        return openPort(context, new KvGrpcApi(context));
+    }
+
+    /** As {@link #openPort(FrontEndContext)}, for another API. */
+    public KvFrontEnd openPort(FrontEndContext context, GrpcApi portApi) {
+        if (!furtherPorts.isClosed()) {
+            GrpcFrontEnd port = new GrpcFrontEnd(context, context.budget(), portApi, this);
+            if (furtherPorts.add(port)) {
+                return port;
+            }
+            port.kill();
+        }
+        throw context.bindFailure(new IOException("the node is shutting down"));
+    }
+
+    /**
+     * The event loop of the calling thread, or any one if that is none. It drops the tasks that
+     * come after this front end has stopped.
+     */
+    public Executor eventLoop() {
+        EventExecutor loop =
+                StreamSupport.stream(threads.spliterator(), false)
+                        .filter(EventExecutor::inEventLoop)
+                        .findAny()
+                        .orElseGet(threads::next);
+        return task -> {
+            try {
+                loop.execute(task);
+            } catch (RejectedExecutionException stopped) {
+                // The connections are closed, so nobody waits for the task.
+            }
+        };
     }
 
     /** Sets the health status of the server, and of each of its services. */
@@ -161,9 +241,10 @@ public final class GrpcFrontEnd implements KvFrontEnd {
 
     @Override
     public void kill() {
+        furtherPorts.close().forEach(GrpcFrontEnd::kill);
         server.shutdownNow();
         http1.ifPresent(Http1Service::kill);
-        EventLoops.stop(threads);
+        releaseThreads();
     }
 
     @Override
@@ -171,21 +252,32 @@ public final class GrpcFrontEnd implements KvFrontEnd {
         if (server.isShutdown()) {
             return;
         }
+        List<GrpcFrontEnd> ports = new ArrayList<>(furtherPorts.close());
+        ports.add(this);
+        ports.forEach(GrpcFrontEnd::stopAccepting);
+        long deadlineNanos = System.nanoTime() + FrontEndLimits.SHUTDOWN_GRACE.toNanos();
+        ports.forEach(port -> port.awaitCalls(deadlineNanos));
+    }
+
+    private void stopAccepting() {
         health.enterTerminalState();
         calls.refuseNewCalls();
         server.shutdown();
         api.endStreams();
-        long graceMillis = FrontEndLimits.SHUTDOWN_GRACE.toMillis();
+    }
+
+    private void awaitCalls(long deadlineNanos) {
         http1.ifPresent(Http1Service::drain);
         try {
-            if (!server.awaitTermination(graceMillis, TimeUnit.MILLISECONDS)) {
+            if (!server.awaitTermination(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 server.shutdownNow();
-                server.awaitTermination(graceMillis, TimeUnit.MILLISECONDS);
+                server.awaitTermination(
+                        FrontEndLimits.SHUTDOWN_GRACE.toNanos(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             server.shutdownNow();
             Thread.currentThread().interrupt();
         }
-        EventLoops.stop(threads);
+        releaseThreads();
     }
 }

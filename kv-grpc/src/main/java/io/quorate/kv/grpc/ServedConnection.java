@@ -61,6 +61,11 @@ public final class ServedConnection {
         return peer;
     }
 
+    /** The node's memory for clients. */
+    BufferLimit buffers() {
+        return buffers;
+    }
+
     /**
      * Whether the connection limit lets this connection make a call. Calls of other nodes and of
      * operators are privileged, and may exceed the limit.
@@ -78,7 +83,12 @@ public final class ServedConnection {
      *     close the connection
      */
     public BufferLimit.Share openShare(BooleanSupplier waitsForClient) {
-        return buffers.open(
+        return openShare(buffers, waitsForClient);
+    }
+
+    /** As {@link #openShare(BooleanSupplier)}, of the memory of a namespace. */
+    public BufferLimit.Share openShare(BufferLimit limit, BooleanSupplier waitsForClient) {
+        return limit.open(
                 () -> {
                     if (waitsForClient.getAsBoolean()) {
                         permit.disconnect();
@@ -136,9 +146,19 @@ public final class ServedConnection {
 
     /** Counts the unread bytes of one call or stream, as part of the connection's total. */
     public final class UnreadBytes {
-        private final BufferLimit.Share memory = openShare(() -> true);
+        private final BufferLimit.Share memory;
         private long bytes;
         private boolean closed;
+
+        /** Counts against the node's memory. */
+        public UnreadBytes() {
+            this(buffers);
+        }
+
+        /** Counts against the memory of a namespace. */
+        public UnreadBytes(BufferLimit limit) {
+            this.memory = openShare(limit, () -> true);
+        }
 
         /**
          * Counts a reply as unread and returns empty. If the reply would exceed a limit, returns

@@ -1,6 +1,7 @@
 package io.quorate.kv.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -26,6 +27,7 @@ import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvService;
@@ -187,7 +189,37 @@ class GrpcFrontEndTest {
         return made;
     }
 
-    private ManagedChannel channel(GrpcFrontEnd frontEnd) {
+    @Test
+    void furtherPortsServeTheirOwnContextAndEndAloneOrWithTheirHost() {
+        GrpcFrontEnd host = frontEnd(10, LONG_NANOS);
+        Service other = new Service();
+        FrontEndContext context = new FrontEndContext("localhost:0", 100_000, other);
+        KvFrontEnd first = host.openPort(context);
+        KvFrontEnd second = host.openPort(context);
+
+        writeAt(channel(first));
+        assertThat(host.openConnections()).hasValue(1);
+        first.close();
+        ManagedChannel kept = channel(second);
+        writeAt(kept);
+        writeAt(channel(host));
+        assertThat(other.calls).hasValue(2);
+        assertThat(service.calls).hasValue(1);
+
+        host.close();
+        assertThatThrownBy(() -> writeAt(kept)).hasMessageContaining("UNAVAILABLE");
+        assertThatThrownBy(() -> host.openPort(context)).hasMessageContaining("shutting down");
+    }
+
+    private static void writeAt(ManagedChannel channel) {
+        ClientCalls.blockingUnaryCall(
+                channel,
+                GrpcMethods.of(KvMethod.WRITE),
+                CallOptions.DEFAULT,
+                WriteRequest.getDefaultInstance());
+    }
+
+    private ManagedChannel channel(KvFrontEnd frontEnd) {
         ManagedChannel channel =
                 NettyChannelBuilder.forTarget(
                                 frontEnd.address(), InsecureChannelCredentials.create())
