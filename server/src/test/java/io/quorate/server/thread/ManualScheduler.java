@@ -20,6 +20,11 @@ public final class ManualScheduler implements Scheduler {
         this.startMillis = startMillis;
     }
 
+    /** Whether no task waits. */
+    public boolean isEmpty() {
+        return timers.isEmpty();
+    }
+
     /** Runs all tasks that become due within this time. */
     public void advance(long millis) {
         long end = nowMillis + millis;
