@@ -2,7 +2,6 @@ package io.quorate.server.frontend;
 
 import io.quorate.admin.access.AdminAccess;
 import io.quorate.api.ConsensusEngine;
-import io.quorate.api.Member;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvAdmission;
@@ -13,7 +12,6 @@ import io.quorate.server.access.Gate;
 import io.quorate.server.admin.AdminService;
 import io.quorate.server.admin.Backups;
 import io.quorate.server.config.ClientProtocols;
-import io.quorate.server.config.FrontEndAddresses;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.forward.PeerForwarding;
@@ -94,38 +92,30 @@ public final class FrontEnds implements NodeService {
     @Override
     public void start() {
         ports.setAdmission(gate.access()::admitsAnonymous);
-        MemberAddresses main = new MemberAddresses(engine, peers::clientAddress);
+        MemberAddresses main = addressesOf(ClientProtocols.MAIN);
         CallPaths.CallPath path = paths.create(main, main);
         group.peerForwarding()
                 .serve(new PeerForwarding.Services(path.local(), path.batches(), path.dryRuns()));
-        open(ClientProtocols.MAIN, config.clientAddress(), path, administration);
+        open(
+                ClientProtocols.MAIN,
+                config.clientAddress(),
+                path,
+                administration.map(calls -> opener.administration(calls, main)));
         peers.setOwnClientAddress(ports.advertised(ports.clientAddress()));
         config.frontEnds()
                 .forEach(
-                        (protocol, configured) -> {
-                            MemberAddresses addresses =
-                                    new MemberAddresses(
-                                            engine,
-                                            member -> addressOf(member, protocol, configured));
-                            open(
-                                    protocol,
-                                    configured.listen(),
-                                    paths.create(addresses, main),
-                                    Optional.empty());
-                        });
+                        (protocol, configured) ->
+                                open(
+                                        protocol,
+                                        configured.listen(),
+                                        paths.create(addressesOf(protocol), main),
+                                        Optional.empty()));
         peers.setOwnFrontEnds(new OwnAddresses(config, ports).byProtocol());
         health.start();
     }
 
-    /**
-     * A member's address for a protocol. The only member of a group falls back to its listen
-     * address.
-     */
-    private String addressOf(Member member, String protocol, FrontEndAddresses configured) {
-        String address = peers.frontEndAddress(member.id(), protocol, configured.of(member));
-        return address.isEmpty() && engine.status().membership().members().size() == 1
-                ? ports.clientAddress(protocol).orElse("")
-                : address;
+    private MemberAddresses addressesOf(String protocol) {
+        return new MemberAddresses(engine, member -> opener.addressOf(member, protocol));
     }
 
     private void open(
@@ -140,6 +130,7 @@ public final class FrontEnds implements NodeService {
                         config,
                         group,
                         backups,
+                        opener.router(),
                         new LongAdder());
         KvAdmission admission =
                 new Admission(

@@ -4,6 +4,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
+import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.ServingCheck;
 import io.quorate.server.thread.Scheduler;
@@ -11,6 +12,7 @@ import io.quorate.server.writable.WriteCheck;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reports to the front ends whether this node serves clients, for the health checks of their
@@ -25,12 +27,20 @@ final class HealthReports {
      */
     private static final long PERIOD_MILLIS = 500;
 
+    /** How long a further namespace keeps up its dry runs after a health check. */
+    private static final long ASKED_NANOS = TimeUnit.SECONDS.toNanos(15);
+
     private final ConsensusEngine engine;
     private final ServingCheck check;
     private final WriteCheck writes;
     private final OpenPorts ports;
     private final Scheduler scheduler;
 
+    /** A further namespace has no timer, and makes dry runs only while it needs their verdicts. */
+    private final boolean isNodeWide;
+
+    private volatile long askedNanos;
+    private volatile Runnable onUpdate = () -> {};
     private boolean stopped;
 
     HealthReports(
@@ -38,12 +48,15 @@ final class HealthReports {
             ServingCheck check,
             WriteCheck writes,
             OpenPorts ports,
-            Scheduler scheduler) {
+            Scheduler scheduler,
+            Optional<NamespaceHome> namespace) {
         this.engine = engine;
+        this.isNodeWide = namespace.isEmpty();
         this.check = check;
         this.writes = writes;
         this.ports = ports;
         this.scheduler = scheduler;
+        this.askedNanos = scheduler.nanoTime();
     }
 
     void start() {
@@ -55,8 +68,16 @@ final class HealthReports {
                         default -> {}
                     }
                 });
-        scheduler.every(PERIOD_MILLIS, this::update);
+        if (isNodeWide) {
+            scheduler.every(PERIOD_MILLIS, this::update);
+        }
         writes.onChange(this::update);
+    }
+
+    /** Sets an action that runs on the scheduler: now, and with each update. */
+    void onUpdate(Runnable action) {
+        onUpdate = action;
+        scheduler.after(0, this::update);
     }
 
     ServingState state() {
@@ -64,6 +85,9 @@ final class HealthReports {
     }
 
     CompletableFuture<Optional<WriteObstacle>> writeObstacle(String protocol) {
+        if (!isNodeWide) {
+            askedNanos = scheduler.nanoTime();
+        }
         return writes.obstacle(protocol);
     }
 
@@ -78,9 +102,19 @@ final class HealthReports {
         ports.frontEnds().forEach(KvFrontEnd::tellNotServing);
     }
 
-    private synchronized void update() {
+    private boolean needsDryRuns() {
+        return isNodeWide
+                || scheduler.nanoTime() - askedNanos < ASKED_NANOS
+                || !ports.protocols().stream().allMatch(writes::passes);
+    }
+
+    /** For the scheduler's thread only. */
+    synchronized void update() {
+        onUpdate.run();
         if (!stopped) {
-            writes.poll();
+            if (needsDryRuns()) {
+                writes.poll();
+            }
             ServingState state = state();
             if (state == ServingState.ELECTING) {
                 // Writes wait for an election, so the checks keep their answer until its outcome.

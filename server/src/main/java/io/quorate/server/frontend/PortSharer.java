@@ -1,31 +1,143 @@
 package io.quorate.server.frontend;
 
+import io.quorate.admin.v1.Namespace;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvFrontEnd;
-import io.quorate.kv.protocol.namespace.SharedFrontEnd;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.lifecycle.InNamespace;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.route.NamespaceAddresses;
+import io.quorate.server.route.Router;
+import io.quorate.server.route.ServedReplica;
+import io.quorate.server.route.ServedReplicas;
 import io.quorate.server.status.OpenPorts;
+import io.quorate.server.thread.RecurringTask;
+import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Adds a further namespace to the node's front ends. */
+/** Serves a further namespace at the node's ports, for as long as this replica can. */
 @Singleton
 @InNamespace
-record PortSharer(NamespaceHome home) implements FrontEndOpener {
+final class PortSharer implements FrontEndOpener, NodeService {
+    private static final long RETRY_MILLIS = 1_000;
 
-    private record Unserved(String address) implements KvFrontEnd {
-        @Override
-        public void kill() {}
+    private final NamespaceHome home;
+    private final ConsensusEngine engine;
+    private final HealthReports health;
+    private final ServedReplicas served;
+    private final NamespaceAddresses addresses;
+    private final PeerDirectory peersOfNode;
+    private final RecurringTask switching;
+    private final Map<String, ServedReplica> byProtocol = new ConcurrentHashMap<>();
+    private volatile boolean canServe;
+    private boolean wasLeading;
 
-        @Override
-        public void close() {}
+    PortSharer(
+            NamespaceHome home, ConsensusEngine engine, HealthReports health, Scheduler scheduler) {
+        this.home = home;
+        this.engine = engine;
+        this.health = health;
+        this.served = home.node().getBean(ServedReplicas.class);
+        this.addresses = home.node().getBean(NamespaceAddresses.class);
+        this.peersOfNode = home.node().getBean(PeerDirectory.class);
+        this.switching =
+                new RecurringTask(
+                        scheduler,
+                        RETRY_MILLIS,
+                        () ->
+                                CompletableFuture.supplyAsync(
+                                        this::switchClients, scheduler::blocking));
     }
 
     @Override
     public KvFrontEnd open(String protocol, FrontEndContext context) {
         KvFrontEnd port = home.node().getBean(OpenPorts.class).frontEnd(protocol).orElseThrow();
-        return port instanceof SharedFrontEnd shared
-                ? shared.add(home.name(), context)
-                : new Unserved(port.address());
+        ServedReplica replica =
+                new ServedReplica(home.name(), port, context, home.node().getBean(Scheduler.class));
+        byProtocol.put(protocol, replica);
+        return replica;
+    }
+
+    @Override
+    public NamespaceRouter router() {
+        return home.node().getBean(Router.class);
+    }
+
+    @Override
+    public String addressOf(Member member, String protocol) {
+        return addresses.of(home.entry(), protocol, member.id());
+    }
+
+    @Override
+    public KvService administration(KvService calls, MemberAddresses members) {
+        return new NamespaceAdministration(calls, members);
+    }
+
+    /** Clients come once all other parts run, and are sent elsewhere before any of those stops. */
+    @Override
+    public Phase phase() {
+        return Phase.PAGES;
+    }
+
+    @Override
+    public void start() {
+        served.add(home.created().getId(), byProtocol, health::update);
+        health.onUpdate(this::check);
+    }
+
+    /** Runs on the scheduler. */
+    private void check() {
+        EngineStatus status = engine.status();
+        boolean able =
+                status.health() == EngineStatus.Health.STARTING ? canServe : isServable(status);
+        if (able != canServe || status.leading() != wasLeading) {
+            wasLeading = status.leading();
+            peersOfNode.announceChange();
+        }
+        if (able != canServe) {
+            canServe = able;
+            switching.runWithin(0);
+        }
+    }
+
+    /**
+     * A learner may be far behind. A voter that has missed its removal learns it from the catalog.
+     */
+    private boolean isServable(EngineStatus status) {
+        boolean isPlaced =
+                home.catalog()
+                        .known(home.name())
+                        .filter(
+                                entry ->
+                                        entry.getId() == home.created().getId() && entry.getReady())
+                        .filter(
+                                entry ->
+                                        entry.getPhase() != Namespace.Phase.SETTLED
+                                                || entry.getNodesList()
+                                                        .contains(status.node().value()))
+                        .isPresent();
+        return isPlaced
+                && status.membership().voters().contains(status.node())
+                && health.state() != ServingState.STOPPED;
+    }
+
+    private long switchClients() {
+        byProtocol.values().forEach(replica -> replica.serveClients(canServe));
+        return RecurringTask.IDLE;
+    }
+
+    @Override
+    public void stop() {
+        served.remove(home.created().getId());
     }
 }

@@ -21,6 +21,7 @@ import io.quorate.kv.protocol.StateExport;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.meter.RequestMeter;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.access.Gate;
@@ -45,8 +46,9 @@ record ServedNode(
         NodeConfig config,
         KvGroup group,
         Backups backups,
+        NamespaceRouter router,
         LongAdder calls)
-        implements KvNode, AccessControl.Source, RequestMeter.Source {
+        implements KvNode, AccessControl.Source, RequestMeter.Source, NamespaceRouter.Source {
 
     @Override
     public KvService service() {

@@ -77,6 +77,7 @@ public final class PeerDirectory {
 
     private volatile boolean isFollower;
     private volatile Runnable onNewConnection = () -> {};
+    private volatile Runnable onChange = () -> {};
 
     public PeerDirectory(NodeId self, Features own, Transport transport, Scheduler scheduler) {
         this.self = self;
@@ -197,6 +198,15 @@ public final class PeerDirectory {
             return Optional.empty();
         }
         return Optional.ofNullable(boots.get(link.peer()));
+    }
+
+    /** Makes the peers ask for this node's report now, since one of its replicas has changed. */
+    public void announceChange() {
+        onChange.run();
+    }
+
+    void onChange(Runnable announcement) {
+        onChange = announcement;
     }
 
     void onNewConnection(Runnable poll) {

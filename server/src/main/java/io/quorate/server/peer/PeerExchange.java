@@ -15,12 +15,14 @@ import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.peer.v1.NodeInfoRequest;
+import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +54,9 @@ public final class PeerExchange implements NodeService {
      * at the normal interval.
      */
     private static final int SHORT_POLLS_MAX = 10;
+
+    /** How long the changes of replicas are gathered for one announcement. */
+    private static final long ANNOUNCEMENT_MILLIS = 10;
 
     /** The polls over one connection to a peer. */
     private static final class Polls {
@@ -107,7 +112,17 @@ public final class PeerExchange implements NodeService {
     @Override
     public void start() {
         directory.onNewConnection(() -> scheduler.after(0, this::pollNewConnections));
+        RecurringTask announcement =
+                new RecurringTask(scheduler, PERIOD_MILLIS, this::announceChange);
+        directory.onChange(() -> announcement.runWithin(ANNOUNCEMENT_MILLIS));
         scheduler.after(0, this::pollAll);
+    }
+
+    private CompletionStage<Long> announceChange() {
+        transport.links().stream()
+                .filter(PeerLink::connected)
+                .forEach(link -> request(link.peer(), pollsOf(link), true));
+        return RecurringTask.againAfter(RecurringTask.IDLE);
     }
 
     private void pollAll() {
@@ -133,7 +148,7 @@ public final class PeerExchange implements NodeService {
             if (!peer.answered && peer.sent > 0) {
                 legacy.poll(link);
             }
-            request(link.peer(), peer);
+            request(link.peer(), peer, false);
         }
     }
 
@@ -154,7 +169,7 @@ public final class PeerExchange implements NodeService {
         return peer;
     }
 
-    private void request(NodeId to, Polls peer) {
+    private void request(NodeId to, Polls peer, boolean hasChanged) {
         peer.sent++;
         peer.sentId = ++lastId;
         peer.sentNanos = scheduler.nanoTime();
@@ -162,7 +177,11 @@ public final class PeerExchange implements NodeService {
                 ReservedGroups.NODE_INFO,
                 to,
                 PeerSender.REQUEST,
-                NodeInfoRequest.newBuilder().setId(lastId).build().toByteArray());
+                NodeInfoRequest.newBuilder()
+                        .setId(lastId)
+                        .setChanged(hasChanged)
+                        .build()
+                        .toByteArray());
     }
 
     private void receive(Envelope envelope) {
@@ -192,6 +211,10 @@ public final class PeerExchange implements NodeService {
                 ReservedGroups.NODE_INFO, peer, PeerSender.RESPONSE, info.build().toByteArray());
         // The requester may just have restarted.
         pollNewConnections();
+        Polls over = polls.get(peer);
+        if (request.getChanged() && over != null) {
+            request(peer, over, false);
+        }
     }
 
     /** Polls over each new connection at once, instead of at the next poll interval. */

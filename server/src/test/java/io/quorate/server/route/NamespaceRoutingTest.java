@@ -1,0 +1,265 @@
+package io.quorate.server.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.quorate.admin.v1.BackupPart;
+import io.quorate.admin.v1.BackupRequest;
+import io.quorate.admin.v1.ChangeMembersRequest;
+import io.quorate.admin.v1.GetUsersRequest;
+import io.quorate.admin.v1.MembersReply;
+import io.quorate.admin.v1.MembersRequest;
+import io.quorate.admin.v1.TakeSnapshotRequest;
+import io.quorate.admin.v1.TransferLeadershipRequest;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.BlockingSink;
+import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.kv.protocol.KvSecurity;
+import io.quorate.kv.v1.DigestsRequest;
+import io.quorate.kv.v1.GetRequest;
+import io.quorate.kv.v1.RangeReply;
+import io.quorate.kv.v1.RangeRequest;
+import io.quorate.kv.v1.StatusRequest;
+import io.quorate.kv.v1.TopRequest;
+import io.quorate.kv.v1.WatchReply;
+import io.quorate.kv.v1.WatchRequest;
+import io.quorate.kv.v1.WriteRequest;
+import io.quorate.process.UnusedPorts;
+import io.quorate.server.node.TestNamespaces;
+import io.quorate.server.node.TestNodes;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NamespaceRoutingTest {
+    private static final long PATIENCE_NANOS = TestNodes.PATIENCE.toNanos();
+    private static final GetRequest GET =
+            GetRequest.newBuilder()
+                    .setColumnFamily("default")
+                    .setKey(ByteString.copyFromUtf8("k0"))
+                    .build();
+    private static final Set<String> PASSING =
+            Set.of(
+                    KvErrorCode.NOT_LEADER,
+                    KvErrorCode.NO_QUORUM,
+                    KvErrorCode.UNAVAILABLE,
+                    KvErrorCode.OUTCOME_UNKNOWN,
+                    KvErrorCode.TIMEOUT);
+
+    private final List<KvConnection> connections = new ArrayList<>();
+
+    @TempDir Path directory;
+
+    @AfterEach
+    void disconnect() {
+        connections.forEach(KvConnection::close);
+    }
+
+    @Test
+    void everyNodeServesANamespaceAtItsOwnPortWhileItMoves() throws Exception {
+        try (TestNodes nodes = TestNodes.replicated(directory, 4, "server.admin=local")) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            namespaces.create("shop", "raft", 1, 2, 3);
+            int port = consecutivePorts(4);
+            try (ServerSocket taken =
+                    new ServerSocket(port + 3, 1, InetAddress.getLoopbackAddress())) {
+                namespaces.edit(1, "shop", shop -> shop.putPorts("grpc", port));
+                KvConnection shared = connect(nodes.address(4), KvSecurity.NONE);
+                TestNodes.await(
+                        () ->
+                                call(shared, KvMethod.STATUS, StatusRequest.getDefaultInstance())
+                                        .toString()
+                                        .contains(":" + taken.getLocalPort()));
+            }
+            KvConnection local = connect("localhost:" + port, KvSecurity.NONE);
+            KvConnection relayed = connect("localhost:" + (port + 3), KvSecurity.NONE);
+
+            servesData(relayed, local);
+            assertThat(
+                            call(connect(nodes.address(4), KvSecurity.NONE), KvMethod.GET, GET)
+                                    .getFound())
+                    .isFalse();
+            servesOperators(relayed, port);
+
+            try (BlockingSink<WatchReply> watch = watch(local)) {
+                namespaces.move("shop", 2, 3, 4);
+                assertThatThrownBy(() -> drain(watch)).isInstanceOf(KvFailure.class);
+            }
+            assertThat(call(local, KvMethod.GET, GET).getFound()).isTrue();
+
+            namespaces.edit(1, "shop", shop -> shop.clearPorts());
+            TestNodes.await(
+                    () ->
+                            local.call(KvMethod.GET, GET, PATIENCE_NANOS)
+                                            .handle((reply, failure) -> failure != null)
+                                            .join()
+                                    && !local.isConnected());
+        }
+    }
+
+    private static void servesData(KvConnection relayed, KvConnection local) {
+        for (int i = 0; i < 30; i++) {
+            call(relayed, KvMethod.WRITE, put("k" + i, 90_000));
+        }
+        assertThat(call(local, KvMethod.GET, GET).getValue().size()).isEqualTo(90_000);
+        try (BlockingSink<WatchReply> watch = watch(relayed)) {
+            call(local, KvMethod.WRITE, put("watched", 1));
+            TestNodes.await(() -> next(watch).orElseThrow().getChangesCount() > 0);
+        }
+        try (BlockingSink<BackupPart> backup = new BlockingSink<>()) {
+            backup.open(relayed, KvMethod.BACKUP, BackupRequest.getDefaultInstance());
+            assertThat(drain(backup)).isNotEmpty();
+        }
+        try (BlockingSink<RangeReply> scan = new BlockingSink<>()) {
+            scan.open(
+                    relayed,
+                    KvMethod.RANGE_STREAM,
+                    RangeRequest.newBuilder().setColumnFamily("default").build());
+            assertThat(drain(scan).stream().mapToInt(RangeReply::getEntriesCount).sum())
+                    .isEqualTo(31);
+        }
+    }
+
+    private void servesOperators(KvConnection relayed, int port) {
+        List<String> addresses =
+                List.of("localhost:" + port, "localhost:" + (port + 1), "localhost:" + (port + 2));
+        MembersReply members = call(relayed, KvMethod.MEMBERS, MembersRequest.getDefaultInstance());
+        assertThat(members.getMembersList())
+                .extracting(member -> member.getClientAddress())
+                .isEqualTo(addresses);
+        assertThat(
+                        call(relayed, KvMethod.STATUS, StatusRequest.getDefaultInstance())
+                                .getMembersList())
+                .extracting(member -> member.getClientAddress())
+                .isEqualTo(addresses);
+        List<KvConnection> replicas =
+                addresses.stream().map(address -> connect(address, KvSecurity.NONE)).toList();
+        TestNodes.await(
+                () ->
+                        replicas.stream()
+                                .anyMatch(
+                                        replica ->
+                                                replica.call(
+                                                                KvMethod.MEMBERS,
+                                                                MembersRequest.getDefaultInstance(),
+                                                                PATIENCE_NANOS)
+                                                        .handle(
+                                                                (reply, failure) ->
+                                                                        failure != null
+                                                                                && addresses
+                                                                                        .contains(
+                                                                                                KvFailure
+                                                                                                        .of(
+                                                                                                                failure)
+                                                                                                        .detail()
+                                                                                                        .getLeaderClientAddress()))
+                                                        .join()));
+        call(relayed, KvMethod.TOP, TopRequest.getDefaultInstance());
+        call(relayed, KvMethod.DIGESTS, DigestsRequest.getDefaultInstance());
+        call(relayed, KvMethod.GET_USERS, GetUsersRequest.getDefaultInstance());
+        assertThat(
+                        call(
+                                        relayed,
+                                        KvMethod.TAKE_SNAPSHOT,
+                                        TakeSnapshotRequest.getDefaultInstance())
+                                .getNode())
+                .isBetween(1, 3);
+        call(relayed, KvMethod.TRANSFER_LEADERSHIP, TransferLeadershipRequest.getDefaultInstance());
+        assertThatThrownBy(
+                        () ->
+                                call(
+                                        relayed,
+                                        KvMethod.CHANGE_MEMBERS,
+                                        ChangeMembersRequest.getDefaultInstance()))
+                .hasMessageContaining("quorate cluster rebalance");
+    }
+
+    private static int consecutivePorts(int count) throws IOException {
+        List<Integer> ports = UnusedPorts.find(count);
+        return ports.get(count - 1) == ports.get(0) + count - 1
+                ? ports.get(0)
+                : consecutivePorts(count);
+    }
+
+    private KvConnection connect(String address, KvSecurity security) {
+        connections.add(KvProtocol.named("grpc").connect(address, security));
+        return connections.get(connections.size() - 1);
+    }
+
+    private static WriteRequest put(String key, int bytes) {
+        WriteRequest.Builder write = WriteRequest.newBuilder();
+        write.getPutBuilder()
+                .setColumnFamily("default")
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFrom(new byte[bytes]));
+        return write.build();
+    }
+
+    /** Retries through changes of the leader, which balancing causes. */
+    private static <Q extends Message, A extends Message> A call(
+            KvConnection connection, KvMethod<Q, A> method, Q request) {
+        List<A> replies = new ArrayList<>();
+        TestNodes.await(
+                () -> {
+                    connection.reconnect();
+                    try {
+                        return replies.add(connection.call(method, request, PATIENCE_NANOS).join());
+                    } catch (CompletionException e) {
+                        if (!PASSING.contains(KvFailure.of(e).detail().getCode())) {
+                            throw KvFailure.of(e);
+                        }
+                        return false;
+                    }
+                });
+        return replies.get(0);
+    }
+
+    /** Returns once the watch runs. */
+    private static BlockingSink<WatchReply> watch(KvConnection connection) {
+        BlockingSink<WatchReply> watch = new BlockingSink<>();
+        watch.open(
+                connection,
+                KvMethod.WATCH,
+                WatchRequest.newBuilder()
+                        .setColumnFamily("default")
+                        .setFromVersion(1)
+                        .setPrefix(ByteString.copyFromUtf8("watched"))
+                        .build());
+        next(watch);
+        return watch;
+    }
+
+    private static <A extends Message> List<A> drain(BlockingSink<A> stream) {
+        return Stream.generate(() -> next(stream))
+                .takeWhile(Optional::isPresent)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static <A extends Message> Optional<A> next(BlockingSink<A> stream) {
+        try {
+            return stream.next(
+                    TestNodes.PATIENCE,
+                    () -> {
+                        throw new AssertionError("the stream is silent");
+                    });
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}
