@@ -29,6 +29,13 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
     void replay(long lsn, Bytes record);
 
     /**
+     * Says that this replica has joined a running group at a position. Called before {@link
+     * #start}. The core must start no election until its log reaches that far: an older membership
+     * may name an earlier replica of this node as the only voter.
+     */
+    default void joinedAt(long position) {}
+
+    /**
      * Starts the protocol after the replay.
      *
      * @param applied the highest position in the state machine, at least the snapshot's position.

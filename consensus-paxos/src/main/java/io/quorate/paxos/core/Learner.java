@@ -31,6 +31,7 @@ final class Learner {
     private long applied;
     private long known;
     private boolean isApplyStalled;
+    private long joinedAt;
 
     /**
      * All slots up to this one are chosen. {@link #firstMissing} starts its search here instead of
@@ -72,6 +73,15 @@ final class Learner {
 
     long applied() {
         return applied;
+    }
+
+    void joinedAt(long slot) {
+        joinedAt = slot;
+    }
+
+    /** Whether its configuration may be from before this replica has joined the group. */
+    boolean isJoining() {
+        return decided() < joinedAt;
     }
 
     void onApplyStalled(boolean isStalled) {

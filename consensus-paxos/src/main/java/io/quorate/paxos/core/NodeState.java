@@ -17,7 +17,9 @@ record NodeState(
 
     /** Whether this node seeks and accepts leadership, if it votes. */
     boolean mayLead() {
-        return Priority.mayLead(config.priority()) && !learner.isApplyStalled();
+        return Priority.mayLead(config.priority())
+                && !learner.isApplyStalled()
+                && !learner.isJoining();
     }
 
     /** Whether this node votes, as far as it knows. */

@@ -123,6 +123,11 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
+    public void joinedAt(long position) {
+        learner.joinedAt(position);
+    }
+
+    @Override
     public void start(long applied, Effects<PaxosMessage> effects) {
         check(
                 applied >= snapshotAtStart,

@@ -12,6 +12,7 @@ final class Eligibility {
     private final Configurations configurations;
 
     private boolean isApplyStalled;
+    private long joinedAt;
 
     /**
      * The tick at which this node first turned down a candidate with an older log; -1 if it has not
@@ -22,6 +23,10 @@ final class Eligibility {
     Eligibility(RaftNode node, Configurations configurations) {
         this.node = node;
         this.configurations = configurations;
+    }
+
+    void joinedAt(long index) {
+        joinedAt = index;
     }
 
     void onApplyStalled(boolean isStalled) {
@@ -66,6 +71,7 @@ final class Eligibility {
      */
     boolean mayCampaign() {
         return isElectable()
+                && node.log().lastIndex() >= joinedAt
                 && Priority.mayLead(node.config().elections().priority())
                 && (!isApplyStalled || isLastResort())
                 && !node.leasePromise().holds(node.now())

@@ -65,6 +65,11 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     }
 
     @Override
+    public void joinedAt(long position) {
+        node.eligibility().joinedAt(position);
+    }
+
+    @Override
     public void start(long applied, Effects<RaftMessage> effects) {
         recovery.finish(applied, node.configurations(), effects);
         node.terms().begin(recovery.hardState(), recovery.snapshotTerm(), effects);

@@ -168,6 +168,7 @@ final class CoreLoop<M> implements Loop<M> {
         pipeline.startAt(applied);
         effects.reset(log.lastLsn(), applied);
         requests.ticked();
+        GroupHost.of(context).ifPresent(host -> core.joinedAt(host.joinedAt()));
         core.start(applied, effects);
         core.checkInvariants();
         board.running();

@@ -67,4 +67,7 @@ public interface GroupHost extends EngineHost {
      * on this replica: it cannot have promised a leader not to help elect another one.
      */
     boolean isNew();
+
+    /** The position at which the replica has joined its group; 0 once it has caught up. */
+    long joinedAt();
 }

@@ -56,6 +56,10 @@ final class Admission {
         return hasMet;
     }
 
+    long joinedAt() {
+        return joinedAt;
+    }
+
     boolean maySendTo(NodeId peer) {
         return peers.knowsThisBoot(peer) && (hasMet || isEstablished());
     }

@@ -144,4 +144,9 @@ final class SharedHost implements GroupHost {
     public boolean isNew() {
         return !admission.hasMet();
     }
+
+    @Override
+    public long joinedAt() {
+        return admission.joinedAt();
+    }
 }
