@@ -90,8 +90,15 @@ public final class NodeHandshake {
      * progress}, the count of the storage's writes, to the other peers.
      */
     public void onTick(Collection<NodeId> peers, long progress) {
-        peers.stream().filter(peer -> !isKnownTo(peer)).forEach(handshake::introduce);
+        peers.forEach(this::introduceTo);
         handshake.onTick(List.of(), progress);
+    }
+
+    /** Sends this boot's identity to a node, unless that has acknowledged it. */
+    public void introduceTo(NodeId node) {
+        if (!isKnownTo(node)) {
+            handshake.introduce(node);
+        }
     }
 
     /** Whether a peer has acknowledged this boot, so that the groups may send to it. */

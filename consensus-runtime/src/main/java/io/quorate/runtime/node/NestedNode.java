@@ -239,6 +239,21 @@ public final class NestedNode implements AutoCloseable {
         return limited(node.requestJoin(group.group, group.members().members()));
     }
 
+    /**
+     * Whether an open replica has durably caught up with the position at which it joined. Until
+     * then it ignores peers that lag, and so must not become a voter.
+     */
+    public CompletionStage<Boolean> hasJoined(int group) {
+        Optional<HostedGroup> open =
+                node.openGroups().stream().filter(each -> each.number() == group).findFirst();
+        return limited(
+                CompletableFuture.supplyAsync(
+                        () ->
+                                open.filter(replica -> !replica.isJoining() && !replica.isClosed())
+                                        .isPresent(),
+                        parts.control()::storage));
+    }
+
     private static List<Member> voters(List<NodeId> nodes) {
         return nodes.stream().map(NestedNode::voter).toList();
     }

@@ -191,6 +191,10 @@ final class NodeLoop {
         if (message instanceof NodeMessage.Heartbeat heartbeat && peer != null) {
             onHeartbeat(peer, heartbeat);
         }
+        if (peer == null) {
+            // A node that remembers an earlier boot of this one would drop the answer.
+            handshake.introduceTo(envelope.from());
+        }
         memberRequests.receive(envelope.from(), message);
     }
 

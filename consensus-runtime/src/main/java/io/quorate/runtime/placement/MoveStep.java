@@ -20,8 +20,9 @@ import java.util.concurrent.CompletionStage;
  * its repetition.
  *
  * <p>Invariant: a node deletes a replica only if the group has confirmed that the node is no
- * member, or an operator has deleted the group. That stays true, since only the node itself asks to
- * become a voter, and each change names the version of the members that it replaces.
+ * member, no other node has ever joined, or an operator has deleted the group. That stays true,
+ * since only the node itself asks to become a voter, and each change names the version of the
+ * members that it replaces.
  */
 final class MoveStep {
 
@@ -30,9 +31,15 @@ final class MoveStep {
      *
      * @param position a position that the group had decided during the step; 0 if none is known
      */
-    record Result(boolean hasChanged, long position) {}
+    record Result(boolean hasChanged, boolean hasOpened, long position) {
+        Result at(Confirmed confirmed) {
+            return new Result(hasChanged, hasOpened, confirmed.position());
+        }
+    }
 
-    private static final Result UNCHANGED = new Result(false, 0);
+    private static final Result UNCHANGED = new Result(false, false, 0);
+    private static final Result CHANGED = new Result(true, false, 0);
+    private static final Result OPENED = new Result(true, true, 0);
 
     private final NestedNode node;
     private final NodeId self;
@@ -61,41 +68,52 @@ final class MoveStep {
         if (replicas.holding(group) != Holding.CLOSED) {
             return withCurrentPlan();
         }
-        CompletionStage<Result> opened = changed(replicas.open(group));
-        return known.nodes().contains(self)
+        CompletionStage<Result> opened = replicas.open(group).thenApply(done -> OPENED);
+        return known.involves(self)
                 ? opened
                 : opened.exceptionallyCompose(failure -> withCurrentPlan());
     }
 
     private CompletionStage<Result> withCurrentPlan() {
+        Holding before = replicas.holding(group);
         return plan.read(group)
-                .thenCompose(current -> current.map(this::follow).orElseGet(MoveStep::unchanged));
+                .thenCompose(
+                        current ->
+                                current.map(wanted -> follow(wanted, before))
+                                        .orElseGet(MoveStep::unchanged));
     }
 
-    private CompletionStage<Result> follow(Assignment wanted) {
+    private CompletionStage<Result> follow(Assignment wanted, Holding before) {
         return switch (wanted.phase()) {
             case DELETED -> changed(replicas.delete(group));
             case FOUNDING ->
-                    wanted.founder().equals(Optional.of(self)) ? found(wanted) : unchanged();
+                    wanted.founder().equals(Optional.of(self))
+                            ? found(wanted, before)
+                            : unchanged();
             case MOVING, SETTLED ->
                     node.confirmMembers(group, plan.nodes())
                             .thenCompose(
                                     confirmed ->
                                             next(wanted, confirmed)
-                                                    .thenApply(
-                                                            result ->
-                                                                    new Result(
-                                                                            result.hasChanged(),
-                                                                            confirmed.position())));
+                                                    .thenApply(result -> result.at(confirmed)));
         };
     }
 
-    /** Others join only after the second half, so a founder that loses its disk may begin again. */
-    private CompletionStage<Result> found(Assignment wanted) {
-        return changed(
-                replicas.holding(group) == Holding.OPEN
-                        ? plan.advance(wanted, Phase.MOVING)
-                        : replicas.found(group));
+    /**
+     * Others join only after the phase has advanced, so a founder that loses its replica may begin
+     * again.
+     *
+     * @param before what the node had before it read the phase; a replica that has stopped since
+     *     may have been joined
+     */
+    private CompletionStage<Result> found(Assignment wanted, Holding before) {
+        return switch (before) {
+            case NOTHING -> changed(replicas.found(group));
+            case REMAINS ->
+                    replicas.delete(group).thenCompose(deleted -> changed(replicas.found(group)));
+            case CLOSED -> unchanged();
+            case OPEN -> changed(plan.advance(wanted, Phase.MOVING));
+        };
     }
 
     private CompletionStage<Result> next(Assignment wanted, Confirmed confirmed) {
@@ -114,7 +132,8 @@ final class MoveStep {
         if (!own.get().isVoter()
                 && wanted.nodes().contains(self)
                 && status.filter(this::keepsUp).isPresent()) {
-            return promote(wanted, confirmed);
+            return node.hasJoined(group)
+                    .thenCompose(hasJoined -> hasJoined ? promote(wanted, confirmed) : unchanged());
         }
         return status.filter(EngineStatus::leading).isPresent()
                 ? tidy(wanted, confirmed)
@@ -175,7 +194,7 @@ final class MoveStep {
     }
 
     private static CompletionStage<Result> changed(CompletionStage<?> change) {
-        return change.thenApply(done -> new Result(true, 0));
+        return change.thenApply(done -> CHANGED);
     }
 
     private static CompletionStage<Result> unchanged() {

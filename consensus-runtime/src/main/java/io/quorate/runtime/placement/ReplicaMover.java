@@ -48,6 +48,9 @@ public final class ReplicaMover {
     private final LongSupplier nanoTime;
     private final Map<Integer, Progress> unsettled = new HashMap<>();
 
+    /** When each replica was last opened. */
+    private final Map<Integer, Long> openedNanos = new HashMap<>();
+
     public ReplicaMover(NestedNode node, Plan plan, LocalReplicas replicas, LongSupplier nanoTime) {
         this.node = node;
         this.plan = plan;
@@ -69,17 +72,27 @@ public final class ReplicaMover {
                 forget(known.group());
             } else {
                 hasWork = true;
-                begin(known, members).ifPresent(position -> step(known, position));
+                if (!waitsToReopen(known.group())) {
+                    begin(known, members).ifPresent(position -> step(known, position));
+                }
             }
         }
         return hasWork;
     }
 
     private boolean isDone(Assignment known, Optional<Membership> members) {
-        if (known.phase() == Phase.DELETED || !known.nodes().contains(node.self())) {
+        if (!known.involves(node.self())) {
             return replicas.holding(known.group()) == Holding.NOTHING;
         }
         return known.phase() == Phase.SETTLED && members.filter(known::isMetBy).isPresent();
+    }
+
+    /** A replica that keeps failing right after its start must not keep the node busy. */
+    private synchronized boolean waitsToReopen(int group) {
+        Long opened = openedNanos.get(group);
+        return opened != null
+                && replicas.holding(group) == Holding.CLOSED
+                && nanoTime.getAsLong() - opened < PAUSE_NANOS_MAX;
     }
 
     private synchronized void forget(int group) {
@@ -124,6 +137,9 @@ public final class ReplicaMover {
                         : Math.min(
                                 PAUSE_NANOS_MAX,
                                 Math.max(PAUSE_NANOS_MIN, 2 * progress.pauseNanos));
+        if (result != null && result.hasOpened()) {
+            openedNanos.put(group, progress.endedNanos);
+        }
         if (result != null && result.position() > 0) {
             progress.position = result.position();
         }

@@ -102,9 +102,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart {
     private CompletionStage<Long> step() {
         Running now = running;
         if (now == null) {
-            return hasFolder
-                            || plan.known().stream()
-                                    .anyMatch(each -> each.nodes().contains(config.self()))
+            return hasFolder || plan.known().stream().anyMatch(each -> each.involves(config.self()))
                     ? CompletableFuture.supplyAsync(this::startNode, scheduler::blocking)
                     : RecurringTask.againAfter(RecurringTask.IDLE);
         }
@@ -168,7 +166,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart {
         Running now = running;
         Set<Integer> groups = new TreeSet<>(now == null ? Set.of() : now.replicas().groups());
         plan.known().stream()
-                .filter(each -> each.nodes().contains(config.self()))
+                .filter(each -> each.involves(config.self()))
                 .forEach(each -> groups.add(each.group()));
         return Maps.toMap(
                 groups,
