@@ -1,15 +1,10 @@
 package io.quorate.kv.resp;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.channel.socket.DuplexChannel;
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.protocol.BufferLimit;
@@ -19,16 +14,17 @@ import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Pipeline;
 import io.quorate.kv.resp.command.Client;
 import io.quorate.kv.resp.command.Server;
+import io.quorate.kv.resp.command.UnreadInput;
+import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.subscriber.Frame;
 import io.quorate.kv.resp.subscriber.Subscriber;
-import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,12 +33,9 @@ import org.slf4j.LoggerFactory;
  * the replies and the messages of its subscriptions. It stops reading while the pipeline is full.
  * While too many replies are unread, it only queues the requests.
  */
-final class Connection extends ChannelInboundHandlerAdapter implements Client.Link {
+final class Connection extends ClientHandler implements Client.Link {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
-
-    /** How long a client may stay idle without authenticating, or leave its replies unread. */
-    private static final long STALL_SECONDS = 60;
 
     /**
      * How long a client may neither read nor be able to send, before the rest of its pipeline is
@@ -64,12 +57,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
      */
     private static final int PIECE_BYTES = 32 << 10;
 
-    enum Event {
-        /** Fired every second, to enforce the timeouts. */
-        CHECK_IDLE,
-        /** The node is shutting down: answer the accepted requests, and then close. */
-        DRAIN
-    }
+    /** Like {@link Event#DRAIN}, if the connection is still in the namespace of this server. */
+    record Drain(Server server) {}
 
     private final Client client;
     private final Channel channel;
@@ -91,6 +80,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
      */
     private boolean hasHeldJobs;
 
+    /** Gets the connection once its replies are sent; null unless it is to leave the namespace. */
+    private @Nullable Consumer<UnreadInput> successor;
+
     private boolean flushing;
     private boolean inputEnded;
     private boolean ended;
@@ -106,14 +98,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
         this.input = new RequestReader(client, memory, queuedRequests);
         this.pipeline = new Pipeline(loop.batchers(), this);
         client.attach(this, new Subscriber(loop.subscriptions(), this), loop.tracked());
-    }
-
-    /** Sends the error for too many connections, and closes the connection. */
-    static void refuse(Channel channel, Server server) {
-        server.statistics().countRejectedConnection();
-        channel.writeAndFlush(
-                        Unpooled.copiedBuffer("-ERR max number of clients reached\r\n", ISO_8859_1))
-                .addListener(ChannelFutureListener.CLOSE);
     }
 
     @Override
@@ -165,6 +149,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
                 client.dismissIfBlocked();
             }
             channel.config().setAutoRead(input.wantsMore(heldBack));
+            if (successor != null && !heldBack) {
+                channel.eventLoop().execute(this::leaveIfSent);
+            }
         }
     }
 
@@ -191,11 +178,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
 
     /** Decides whether the requests must wait for the client to read its replies. */
     private boolean holdsBack() {
-        heldBack =
-                unreadBytes + backlog.bytes()
-                        >= (input.wasAuthenticated() && !memory.isOverLimit()
-                                ? unreadBytesMax
-                                : Math.min(unreadBytesMax, FEW_UNREAD_BYTES));
+        long bytesMax =
+                input.wasAuthenticated() && !memory.isOverLimit()
+                        ? unreadBytesMax
+                        : Math.min(unreadBytesMax, FEW_UNREAD_BYTES);
+        heldBack = unreadBytes + backlog.bytes() >= (successor == null ? bytesMax : 1);
         return heldBack;
     }
 
@@ -371,21 +358,27 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     public void abandon() {
         boolean stillSends = !input.isExhausted();
         end();
-        channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
-                .addListener(written -> closeAfterReplies(stillSends));
+        closeAfterReplies(channel, stillSends);
     }
 
-    /**
-     * Closes the connection. If the client is still sending, its input is first discarded for a
-     * second: closing a socket with unread input resets the connection, which can lose replies.
-     */
-    private void closeAfterReplies(boolean stillSends) {
-        if (stillSends && channel instanceof DuplexChannel socket) {
-            socket.config().setAutoRead(true);
-            socket.shutdownOutput();
-            socket.eventLoop().schedule(this::close, 1, TimeUnit.SECONDS);
+    @Override
+    public void leave(Consumer<UnreadInput> next) {
+        successor = next;
+    }
+
+    private void leaveIfSent() {
+        if (ended || successor == null) {
+            return;
+        }
+        if (holdsBack()) {
+            advance();
+        } else if (client.isQuitting()) {
+            abandon();
         } else {
-            close();
+            UnreadInput unread = new UnreadInput(input.take(), inputEnded);
+            detach();
+            channel.pipeline().remove(this);
+            successor.accept(unread);
         }
     }
 
@@ -410,7 +403,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
             inputEnded = true;
             pipeline.onClose();
             advance();
-        } else if (event == Event.DRAIN) {
+        } else if (event == Event.DRAIN
+                || (event instanceof Drain drain && drain.server() == client.server())) {
             client.quit();
             advance();
         } else if (event == Event.CHECK_IDLE) {
@@ -457,6 +451,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
+        detach();
+    }
+
+    private void detach() {
         end();
         memory.close();
         largeReplies.close();
@@ -465,14 +463,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        if (failure instanceof IOException || failure.getCause() instanceof IOException) {
-            LOG.debug("the RESP connection of {} failed", channel.remoteAddress(), failure);
-        } else {
-            LOG.error(
-                    "the RESP connection of {} failed unexpectedly",
-                    channel.remoteAddress(),
-                    failure);
-        }
-        close();
+        end();
+        super.exceptionCaught(context, failure);
     }
 }

@@ -3,12 +3,20 @@ package io.quorate.kv.resp;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.resp.batch.Batchers;
 import io.quorate.kv.resp.batch.LargeGate;
 import io.quorate.kv.resp.blocking.Waiters;
+import io.quorate.kv.resp.command.Arrival;
+import io.quorate.kv.resp.command.Client;
 import io.quorate.kv.resp.command.Server;
+import io.quorate.kv.resp.command.Transfers;
+import io.quorate.kv.resp.command.UnreadInput;
 import io.quorate.kv.resp.enrolment.Enrolment;
+import io.quorate.kv.resp.enrolment.EnrolmentEvents;
 import io.quorate.kv.resp.event.EventConsumer;
 import io.quorate.kv.resp.event.EventFeed;
 import io.quorate.kv.resp.program.RespProgram;
@@ -19,10 +27,14 @@ import io.quorate.kv.resp.tracking.Tracking;
 import io.quorate.kv.resp.tracking.TrackingTable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Sets up new connections, and passes the program's events to their event loops. Thread-safe. */
+/**
+ * Sets up the connections of one namespace, and passes the program's events to their event loops.
+ * Thread-safe.
+ */
 final class Connections {
 
     /** What the connections of one event loop share. */
@@ -36,19 +48,49 @@ final class Connections {
     private final Map<EventExecutor, Loop> loops = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    /** Starts listening for the program's events. Blocking commands run on the given event loop. */
+    private final Enrolment enrolment;
+
+    /**
+     * The limit of a further namespace's clients. Those of {@code default} count as sockets only.
+     */
+    private final Optional<ConnectionLimit.Port> limit;
+
+    private boolean isClosed;
+
+    /** Serves a node that has no further namespaces. */
     Connections(KvNode node, ClientBudget budget, EventExecutor loopOfWaiters) {
-        this.node = node;
-        this.budget = budget;
-        this.memory =
+        this(
+                node,
+                budget,
+                loopOfWaiters,
                 new Memory(
                         budget.buffers(),
                         node.callLimits(),
-                        () -> loopOfWaiters.ticker().nanoTime());
+                        () -> loopOfWaiters.ticker().nanoTime()),
+                Transfers.NONE,
+                Optional.empty());
+    }
+
+    /**
+     * Starts listening for the program's events. Blocking commands run on the given event loop.
+     *
+     * @param limit empty for {@code default}. Any other namespace has no timer while it is idle
+     */
+    Connections(
+            KvNode node,
+            ClientBudget budget,
+            EventExecutor loopOfWaiters,
+            Memory memory,
+            Transfers transfers,
+            Optional<ConnectionLimit.Port> limit) {
+        this.node = node;
+        this.budget = budget;
+        this.memory = memory;
+        this.limit = limit;
         this.gate = new LargeGate(memory::hasRoomForLargeReply);
 
         Batchers batchers = Batchers.settling(node, loopOfWaiters, gate);
-        Enrolment enrolment = new Enrolment(node, loopOfWaiters, batchers);
+        this.enrolment = new Enrolment(node, loopOfWaiters, batchers);
         Waiters waiters = new Waiters(node, loopOfWaiters, batchers, enrolment);
         SubscriberCounts counts = new SubscriberCounts(enrolment);
         this.server =
@@ -57,8 +99,12 @@ final class Connections {
                         budget.limits().connectionsMax(),
                         new Channels(budget, counts),
                         waiters,
-                        new Tracking(budget.buffers().bytesMax() / 2));
-        enrolment.start(List.of(counts, waiters));
+                        new Tracking(budget.buffers().bytesMax() / 2),
+                        transfers);
+        if (limit.isPresent()) {
+            listeners.add(node.listen(RespProgram.NAME, new EnrolmentEvents(enrolment)));
+        }
+        enrolment.start(List.of(counts, waiters), limit.isPresent());
         listen(loopOfWaiters, waiters);
         listeners.add(node.listen(RespProgram.NAME, server.statistics()));
     }
@@ -67,17 +113,55 @@ final class Connections {
         return server;
     }
 
-    /** Serves a new connection on an event loop, unless the limit of connections is reached. */
+    /** Whether this node's replica takes new clients. */
+    synchronized boolean isMember() {
+        ServingState state = node.servingState();
+        return !isClosed && state != ServingState.NOT_A_MEMBER && state != ServingState.STOPPED;
+    }
+
+    /** Serves a new connection of {@code default}. */
     void serve(Channel channel, EventExecutor executor) {
-        Loop loop = loops.computeIfAbsent(executor, this::addLoop);
-        server.admit(channel)
-                .ifPresentOrElse(
-                        client ->
-                                channel.pipeline()
-                                        .addLast(
-                                                new Connection(
-                                                        client, loop, budget.limits(), memory)),
-                        () -> Connection.refuse(channel, server));
+        serve(
+                channel,
+                executor,
+                new Arrival(NamespaceRouter.DEFAULT, Arrival.Reason.SHARED_PORT),
+                UnreadInput.NONE);
+    }
+
+    /** Serves a connection on an event loop, unless the limit of connections is reached. */
+    void serve(Channel channel, EventExecutor executor, Arrival arrival, UnreadInput input) {
+        Optional<Connection> connection = admit(channel, executor, arrival);
+        connection.ifPresentOrElse(handler -> input.passTo(channel, handler), input::release);
+    }
+
+    private synchronized Optional<Connection> admit(
+            Channel channel, EventExecutor executor, Arrival arrival) {
+        if (isClosed) {
+            channel.close();
+            return Optional.empty();
+        }
+        Optional<ConnectionLimit.Permit> permit = limit.flatMap(port -> port.accept(() -> {}));
+        Optional<Client> client =
+                limit.isEmpty() || permit.filter(ConnectionLimit.Permit::admit).isPresent()
+                        ? server.admit(channel, arrival)
+                        : Optional.empty();
+        if (client.isEmpty()) {
+            permit.ifPresent(ConnectionLimit.Permit::release);
+            refuse(channel);
+            return Optional.empty();
+        }
+        permit.ifPresent(held -> client.get().stay().whenEnded().thenRun(held::release));
+        return Optional.of(
+                new Connection(
+                        client.get(),
+                        loops.computeIfAbsent(executor, this::addLoop),
+                        budget.limits(),
+                        memory));
+    }
+
+    void refuse(Channel channel) {
+        server.statistics().countRejectedConnection();
+        ClientHandler.refuse(channel);
     }
 
     private Loop addLoop(EventExecutor executor) {
@@ -100,7 +184,34 @@ final class Connections {
         memory.largeReplies().evictStalled();
     }
 
-    void stopListening() {
+    /** Ends the clients after their accepted requests, and waits a bounded time for that. */
+    void drain() {
+        Grace grace = new Grace();
+        List<Client> clients = closeToNewClients();
+        clients.forEach(
+                client ->
+                        client.channel()
+                                .pipeline()
+                                .fireUserEventTriggered(new Connection.Drain(server)));
+        clients.forEach(client -> grace.await(client.stay().whenEnded()));
+        awaitWaiters(grace);
+    }
+
+    private synchronized List<Client> closeToNewClients() {
+        isClosed = true;
+        return List.copyOf(server.clients());
+    }
+
+    void awaitWaiters(Grace grace) {
+        grace.await(server.waiters().whenIdle());
+    }
+
+    /** Cuts the clients, and ends all listeners and timers. */
+    void stop() {
+        closeToNewClients().forEach(client -> client.channel().close());
         listeners.forEach(Runnable::run);
+        listeners.clear();
+        enrolment.stop();
+        server.waiters().stop();
     }
 }

@@ -21,6 +21,13 @@ record Memory(BufferLimit buffers, BufferLimit largeReplies, BufferLimit pipelin
                 new BufferLimit(limits.bytesMax(), nanoTime));
     }
 
+    /**
+     * The memory of a further namespace. The limits for large requests and replies are the node's.
+     */
+    Memory with(BufferLimit own) {
+        return new Memory(own, largeReplies, pipelines);
+    }
+
     boolean hasRoomForLargeReply() {
         return largeReplies.heldBytes() < largeReplies.bytesMax();
     }

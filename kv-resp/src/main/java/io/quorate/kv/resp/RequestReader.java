@@ -13,7 +13,9 @@ import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Buffers the bytes that a client has sent, and decodes them into {@link Job}s. */
@@ -204,6 +206,14 @@ final class RequestReader {
     private RespError outOfMemory() {
         memory.countRefusal();
         return new RespError("OOM " + Overload.MEMORY.detail().getMessage());
+    }
+
+    /** Gives away the input. No request may be decoded in part. */
+    List<ByteBuf> take() {
+        List<ByteBuf> all =
+                Stream.concat(Stream.of(bytes), queued.stream()).map(ByteBuf::retain).toList();
+        release();
+        return all;
     }
 
     void release() {

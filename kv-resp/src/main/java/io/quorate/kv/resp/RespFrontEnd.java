@@ -1,56 +1,50 @@
 package io.quorate.kv.resp;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.quorate.api.HostPort;
+import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
-import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.resp.command.Client;
-import io.quorate.kv.resp.command.Mode;
-import io.quorate.kv.resp.command.Server;
+import io.quorate.kv.protocol.namespace.NamespaceFrontEnd;
+import io.quorate.kv.protocol.namespace.SharedFrontEnd;
 import io.quorate.kv.resp.program.RespProgram;
-import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Accepts RESP connections. Each event loop batches the commands of its own connections, so having
- * few event loops keeps the batches large.
+ * Accepts RESP connections, for all namespaces. Each event loop batches the commands of its own
+ * connections, so having few event loops keeps the batches large.
  */
-final class RespFrontEnd implements KvFrontEnd {
+final class RespFrontEnd implements SharedFrontEnd {
 
     private static final int THREADS_MAX = 8;
-    private static final int BACKLOG = 1_024;
     private static final long CLOSE_SECONDS = FrontEndLimits.SHUTDOWN_GRACE.toSeconds();
 
-    private final FrontEndContext context;
-    private final Server server;
     private final Optional<Supplier<SSLEngine>> tls;
-
-    private final Connections connections;
     private final EventLoopGroup threads;
-    private final Channel listener;
+    private final Namespaces namespaces;
+
+    /** The limit of the sockets of all ports. */
+    private final ConnectionLimit.Port sockets;
+
+    private final Set<ListeningPort> ports = ConcurrentHashMap.newKeySet();
     private final String address;
 
     RespFrontEnd(FrontEndContext context, KvNode node) {
-        this.context = context;
         this.tls = context.tls().map(files -> files.serverEngines(context.certificates()));
         this.threads =
                 new MultiThreadIoEventLoopGroup(
@@ -59,76 +53,69 @@ final class RespFrontEnd implements KvFrontEnd {
                         Epoll.isAvailable()
                                 ? EpollIoHandler.newFactory()
                                 : NioIoHandler.newFactory());
-        this.connections = new Connections(node, context.budget(), threads.next());
-        this.server = connections.server();
-        server.mode(Mode.of(node.settings(new RespFrontEndProvider())));
-        this.listener = listen();
-        this.address =
-                new HostPort(
-                                context.host(),
-                                ((InetSocketAddress) listener.localAddress()).getPort())
-                        .toString();
-        threads.scheduleWithFixedDelay(
-                () -> notifyClients(Connection.Event.CHECK_IDLE), 1, 1, TimeUnit.SECONDS);
-        threads.scheduleWithFixedDelay(connections::evictStalled, 1, 1, TimeUnit.SECONDS);
-    }
-
-    private Channel listen() {
+        this.namespaces = new Namespaces(node, context.budget(), threads);
+        this.sockets = context.budget().addPort();
         try {
-            return bootstrap()
-                    .group(threads)
-                    .channel(
-                            Epoll.isAvailable()
-                                    ? EpollServerSocketChannel.class
-                                    : NioServerSocketChannel.class)
-                    .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                    .option(ChannelOption.SO_REUSEADDR, true)
-                    .childOption(ChannelOption.TCP_NODELAY, true)
-                    .childOption(ChannelOption.SO_KEEPALIVE, true)
-                    .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                    .handler(new AcceptedConnections(context.budget().addPort()))
-                    .childHandler(new Acceptor())
-                    .bind(new InetSocketAddress(context.host(), context.port()))
-                    .syncUninterruptibly()
-                    .channel();
-        } catch (Exception e) {
-            // Netty rethrows the JDK's exceptions, checked ones too.
-            connections.stopListening();
+            this.address = open(context.address(), Optional.empty()).address();
+        } catch (RuntimeException e) {
+            namespaces.stop();
             threads.shutdownGracefully(0, 0, TimeUnit.SECONDS);
-            throw context.bindFailure(e);
+            throw e;
+        }
+        threads.scheduleWithFixedDelay(
+                () -> channels().forEach(OpenChannels::checkIdle), 1, 1, TimeUnit.SECONDS);
+        threads.scheduleWithFixedDelay(namespaces::evictStalled, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** Opens the shared port, or that of an owner. */
+    private ListeningPort open(String at, Optional<String> owner) {
+        ListeningPort port =
+                new ListeningPort(at, threads, sockets, channel -> accept(channel, owner));
+        ports.add(port);
+        return port;
+    }
+
+    private void accept(Channel channel, Optional<String> owner) {
+        tls.ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
+        if (!AcceptedConnections.permit(channel).admit()) {
+            namespaces.first().refuse(channel);
+        } else if (tls.isPresent()) {
+            channel.pipeline().addLast(new Handshake(() -> namespaces.serve(channel, owner)));
+        } else {
+            namespaces.serve(channel, owner);
         }
     }
 
-    /**
-     * Sets TCP keepalive to detect a dead host within two minutes instead of two hours, if epoll is
-     * available. Until then, a client of that host that is blocked in a pop can still consume an
-     * element.
-     */
-    private static ServerBootstrap bootstrap() {
-        ServerBootstrap bootstrap = new ServerBootstrap();
-        return Epoll.isAvailable()
-                ? bootstrap
-                        .childOption(EpollChannelOption.TCP_KEEPIDLE, 60)
-                        .childOption(EpollChannelOption.TCP_KEEPINTVL, 10)
-                        .childOption(EpollChannelOption.TCP_KEEPCNT, 6)
-                : bootstrap;
+    private List<OpenChannels> channels() {
+        return Stream.concat(
+                        ports.stream().map(ListeningPort::accepted),
+                        Stream.of(namespaces.tunnels()))
+                .toList();
     }
 
-    private final class Acceptor extends ChannelInitializer<Channel> {
-        @Override
-        protected void initChannel(Channel channel) {
-            tls.ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
-            if (!AcceptedConnections.permit(channel).admit()) {
-                Connection.refuse(channel, server);
-                return;
+    @Override
+    public NamespaceFrontEnd add(String namespace, FrontEndContext context) {
+        return namespaces.add(namespace, context, address);
+    }
+
+    @Override
+    public Port listen(String namespace, String at) {
+        ListeningPort port = open(at, Optional.of(namespace));
+        return new Port() {
+            @Override
+            public String address() {
+                return port.address();
             }
-            connections.serve(channel, channel.eventLoop());
-        }
-    }
 
-    private void notifyClients(Connection.Event event) {
-        server.clients()
-                .forEach(client -> client.channel().pipeline().fireUserEventTriggered(event));
+            @Override
+            public void close() {
+                port.stopListening();
+                port.accepted().beginDrain();
+                port.accepted().awaitClosed(new Grace());
+                port.accepted().close();
+                ports.remove(port);
+            }
+        };
     }
 
     @Override
@@ -143,7 +130,7 @@ final class RespFrontEnd implements KvFrontEnd {
 
     @Override
     public OptionalInt openConnections() {
-        return OptionalInt.of(server.clients().size());
+        return OptionalInt.of(namespaces.first().server().clients().size());
     }
 
     @Override
@@ -156,27 +143,25 @@ final class RespFrontEnd implements KvFrontEnd {
     @Override
     public void close() {
         if (stopListening()) {
-            notifyClients(Connection.Event.DRAIN);
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
-            for (Client client : server.clients()) {
-                client.channel()
-                        .closeFuture()
-                        .awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-            }
-            server.waiters()
-                    .whenIdle()
-                    .awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            Grace grace = new Grace();
+            channels().forEach(OpenChannels::beginDrain);
+            channels().forEach(each -> each.awaitClosed(grace));
+            namespaces.awaitWaiters(grace);
             stopThreads();
         }
     }
 
     private boolean stopListening() {
-        return !threads.isShuttingDown() && listener.close().awaitUninterruptibly().isDone();
+        if (threads.isShuttingDown()) {
+            return false;
+        }
+        ports.forEach(ListeningPort::stopListening);
+        return true;
     }
 
     private void stopThreads() {
-        connections.stopListening();
-        server.clients().forEach(client -> client.channel().close());
+        namespaces.stop();
+        channels().forEach(OpenChannels::close);
         threads.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(2 * CLOSE_SECONDS, TimeUnit.SECONDS);
     }

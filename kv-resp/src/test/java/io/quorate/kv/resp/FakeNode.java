@@ -108,7 +108,7 @@ public class FakeNode implements KvNode, KvService {
     /** Gets the argument of each call that goes through the log, one character for each byte. */
     Consumer<String> onWrite = units -> {};
 
-    private final List<ProgramListener> listeners = new CopyOnWriteArrayList<>();
+    final List<ProgramListener> listeners = new CopyOnWriteArrayList<>();
     private final Deque<Consumer<ProgramListener>> unsent = new ArrayDeque<>();
     private final LongAdder calls = new LongAdder();
 
@@ -208,7 +208,10 @@ public class FakeNode implements KvNode, KvService {
         public void onEvents(long position, List<Bytes> emitted) {
             emitted.stream()
                     .map(Event::decode)
-                    .filter(event -> !(event instanceof Event.Expired))
+                    .filter(
+                            event ->
+                                    !(event instanceof Event.Expired
+                                            || event instanceof Event.Enrolled))
                     .forEach(events::add);
             pass(listener -> listener.onEvents(position, emitted));
         }
@@ -296,7 +299,7 @@ public class FakeNode implements KvNode, KvService {
     }
 
     /** Advances the group's time by one tick, and then runs wake-ups until none is due. */
-    public void tick(long millis) {
+    public synchronized void tick(long millis) {
         nowMillis += millis;
         apply(new KvCommand.Tick(), Optional.empty());
         while (store.programs().wakeTimes().getOrDefault(RespProgram.NAME, Keyspace.NEVER)
@@ -343,7 +346,7 @@ public class FakeNode implements KvNode, KvService {
         return (CompletionStage<A>) answer(request);
     }
 
-    private CompletionStage<Message> answer(Message request) {
+    private synchronized CompletionStage<Message> answer(Message request) {
         if (request instanceof WriteRequest write && write.hasOpenSession()) {
             apply(
                     new KvCommand.OpenSession(write.getOpenSession().getLeaseMillis()),
@@ -428,7 +431,7 @@ public class FakeNode implements KvNode, KvService {
     }
 
     @Override
-    public CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
+    public synchronized CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
         return CompletableFuture.completedStage(store.programs().query(call, limits(), 0));
     }
 
@@ -462,7 +465,7 @@ public class FakeNode implements KvNode, KvService {
     }
 
     @Override
-    public StatusReply status() {
+    public synchronized StatusReply status() {
         return status.build();
     }
 

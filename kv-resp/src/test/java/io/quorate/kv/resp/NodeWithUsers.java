@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 /**
  * A node with stored users, an audit log and a meter. The token of a user is its name and a mark.
  */
-final class NodeWithUsers extends FakeNode
+class NodeWithUsers extends FakeNode
         implements AccessControl.Source, AccessControl, AuditLog, RequestMeter.Source {
 
     final List<String> audited = new ArrayList<>();
@@ -77,7 +77,7 @@ final class NodeWithUsers extends FakeNode
     }
 
     @Override
-    public CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
+    public synchronized CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
         Bytes sendAsLarge = Bytes.wrap(new byte[] {4, 0, 0, 0, 0});
         return super.queryLocally(call, pool)
                 .thenApply(reply -> reply.size() > localReplyBytesMax ? sendAsLarge : reply);
@@ -101,7 +101,7 @@ final class NodeWithUsers extends FakeNode
     }
 
     @Override
-    public Rights identify(KvCaller caller) {
+    public synchronized Rights identify(KvCaller caller) {
         Rights found = identified.computeIfAbsent(caller, this::lookUp);
         onLookUp.run();
         return found;

@@ -14,8 +14,10 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.resp.command.Transfers;
 import io.quorate.kv.v1.MemberStatus;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Connections of one event loop, without sockets and in virtual time. */
@@ -27,6 +29,7 @@ public final class TestFrontEnd {
     private final EmbeddedChannel loop = new EmbeddedChannel();
     final BufferLimit buffers;
     private final Connections connections;
+    private final boolean isFurther;
 
     public TestFrontEnd() {
         this(CallLimits.DEFAULT.bytesMax());
@@ -46,6 +49,15 @@ public final class TestFrontEnd {
     }
 
     private TestFrontEnd(FakeNode node, int callBytesMax, int bufferBytes) {
+        this(node, callBytesMax, bufferBytes, false);
+    }
+
+    /** The front end of a further namespace. */
+    static TestFrontEnd inNamespace(FakeNode node) {
+        return new TestFrontEnd(node, CallLimits.DEFAULT.bytesMax(), BUFFER_BYTES, true);
+    }
+
+    private TestFrontEnd(FakeNode node, int callBytesMax, int bufferBytes, boolean isFurther) {
         this.buffers = new BufferLimit(bufferBytes, loop.eventLoop().ticker()::nanoTime);
         ClientBudget budget =
                 new ClientBudget(
@@ -56,7 +68,15 @@ public final class TestFrontEnd {
         this.node = node;
         node.limitMemory(callBytesMax);
         loop.freezeTime();
-        this.connections = new Connections(node, budget, loop.eventLoop());
+        this.isFurther = isFurther;
+        this.connections =
+                new Connections(
+                        node,
+                        budget,
+                        loop.eventLoop(),
+                        new Memory(buffers, node.callLimits(), loop.eventLoop().ticker()::nanoTime),
+                        Transfers.NONE,
+                        isFurther ? Optional.of(budget.addPort()) : Optional.empty());
     }
 
     /** Starts the front end of another member, which stands still unless a test lets it run. */
@@ -67,7 +87,7 @@ public final class TestFrontEnd {
                         .setClientAddress("host:" + number)
                         .setSinceContactMillis(0));
         return new TestFrontEnd(
-                new FakeNode(node, number), CallLimits.DEFAULT.bytesMax(), BUFFER_BYTES);
+                new FakeNode(node, number), CallLimits.DEFAULT.bytesMax(), BUFFER_BYTES, isFurther);
     }
 
     /** Lets this leader hear of no other member, until their enrolments are dropped and swept. */
@@ -90,6 +110,15 @@ public final class TestFrontEnd {
     /** What a shutdown waits for once the connections are closed. */
     Future<?> whenWaitersAreIdle() {
         return connections.server().waiters().whenIdle();
+    }
+
+    void stop() {
+        connections.stop();
+    }
+
+    boolean hasTimer() {
+        loop.runPendingTasks();
+        return loop.runScheduledPendingTasks() >= 0;
     }
 
     void evictStalled() {

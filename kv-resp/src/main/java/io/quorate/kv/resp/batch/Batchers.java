@@ -19,7 +19,7 @@ public final class Batchers {
     /** What a command of the log has beside its units. */
     private static final int FRAMING_BYTES = 384;
 
-    private final CallLoop loop;
+    private final StoppableLoop loop;
     private final FailedCalls failedCalls;
     private final Batcher writes;
     private final Batcher reads;
@@ -46,7 +46,7 @@ public final class Batchers {
             EventExecutor executor,
             LargeGate gate,
             BiFunction<KvService, CallLoop, ProgramCalls> kind) {
-        this.loop = CallLoop.of(executor, () -> executor.ticker().nanoTime(), node::runningCall);
+        this.loop = new StoppableLoop(executor, node);
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
         this.unitBytesMax = node.limits().commandBytesMax() - FRAMING_BYTES;
         this.failedCalls = new FailedCalls(service);
@@ -73,7 +73,12 @@ public final class Batchers {
     }
 
     public boolean isWriting() {
-        return writes.isBusy() || large.isBusy();
+        return !loop.isStopped() && (writes.isBusy() || large.isBusy());
+    }
+
+    /** Ends all retries. Their jobs are never answered. Thread-safe. */
+    public void stop() {
+        loop.stop();
     }
 
     Patience newPatience() {

@@ -206,6 +206,10 @@ final class Tickets {
         }
     }
 
+    boolean hasLeftOvers() {
+        return !leftOver.isEmpty();
+    }
+
     void retryAbandoning() {
         List<Ticket> due = List.copyOf(leftOver);
         leftOver.clear();

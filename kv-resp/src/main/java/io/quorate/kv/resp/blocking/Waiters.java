@@ -207,6 +207,16 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
         }
     }
 
+    @Override
+    public boolean isIdle() {
+        return active.get() == 0 && !tickets.hasLeftOvers() && !batchers.isWriting();
+    }
+
+    /** Gives up the writes that are still being retried. */
+    public void stop() {
+        batchers.stop();
+    }
+
     /** Counts a waiter as blocked, unless it is already. */
     void markBlocked(Waiter waiter) {
         if (!waiter.hasWaited) {

@@ -67,7 +67,7 @@ final class AsyncReply {
         ErrorDetail why = KvFailure.of(failure).detail();
         String reason = Text.of(Bytes.utf8(why.getMessage()));
         if (why.getCode().equals(KvErrorCode.UNAUTHENTICATED)) {
-            return new RespError("WRONGPASS invalid username-password pair or user is disabled.");
+            return Authorization.wrongPassword();
         } else if (why.getOutcomeUnknown()) {
             return new RespError("ERR the change may or may not have been made: " + reason);
         }

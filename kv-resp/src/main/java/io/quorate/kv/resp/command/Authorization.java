@@ -22,6 +22,10 @@ final class Authorization {
         return new RespError("NOAUTH Authentication required.");
     }
 
+    static RespError wrongPassword() {
+        return new RespError("WRONGPASS invalid username-password pair or user is disabled.");
+    }
+
     /** Throws if a client may not run a request, and records that in the audit log. */
     static void require(
             Client client, Privileges user, ClientCommand command, int database, Request request) {

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,11 +49,18 @@ public final class Client {
 
         /** Adds a job to the pipeline, unless the connection is closed, and advances. */
         void append(Supplier<Job> job);
+
+        /**
+         * Gives the connection up once its replies so far are sent. The oldest job must be
+         * deferred.
+         */
+        void leave(Consumer<UnreadInput> successor);
     }
 
     private final Server server;
     private final long id;
     private final Channel channel;
+    private final Stay stay;
     private final Identity identity;
     private final Transaction transaction;
     private final Dispatcher dispatcher;
@@ -76,11 +84,12 @@ public final class Client {
     private @Nullable CompletableFuture<?> awaited;
     private boolean quitting;
 
-    Client(Server server, long id, Channel channel) {
+    Client(Server server, long id, Channel channel, Arrival arrival) {
         this.server = server;
         this.id = id;
         this.channel = channel;
-        this.identity = new Identity(server, channel);
+        this.stay = new Stay(this, arrival);
+        this.identity = new Identity(server, channel, stay.needsLogin());
         this.dispatcher = new Dispatcher(this, server);
         this.transaction = new Transaction(server.node().callLimits().bytesMax());
         this.connectedNanos = channel.eventLoop().ticker().nanoTime();
@@ -350,6 +359,10 @@ public final class Client {
         return id;
     }
 
+    public Stay stay() {
+        return stay;
+    }
+
     Identity identity() {
         return identity;
     }
@@ -400,7 +413,7 @@ public final class Client {
         labels.remove("name");
         subscriber().removeAll();
         tracker().end();
-        dispatcher.setReplies(Dispatcher.Replies.ON);
+        dispatcher.setReplies(ReplyMode.ON);
         database = 0;
         resp3 = false;
         evictable = true;

@@ -81,9 +81,9 @@ final class ClientListCommands {
         client.dispatcher()
                 .setReplies(
                         switch (request.word(2)) {
-                            case "on" -> Dispatcher.Replies.ON;
-                            case "off" -> Dispatcher.Replies.OFF;
-                            case "skip" -> Dispatcher.Replies.SKIP_NEXT;
+                            case "on" -> ReplyMode.ON;
+                            case "off" -> ReplyMode.OFF;
+                            case "skip" -> ReplyMode.SKIP_NEXT;
                             default -> throw RespError.syntax();
                         });
         return Job.answered(Reply.OK);

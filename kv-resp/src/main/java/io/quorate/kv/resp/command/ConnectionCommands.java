@@ -41,16 +41,22 @@ final class ConnectionCommands {
         if (request.size() > 3) {
             throw RespError.syntax();
         }
+        String user = request.size() == 2 ? AccessControl.DEFAULT_USER : request.get(1).toUtf8();
+        Bytes password = request.get(request.size() - 1);
+        Optional<Job> diverted = client.stay().divert(request, user, password);
+        if (diverted.isPresent()) {
+            return diverted.get();
+        }
         if (request.size() == 2
+                && !client.stay().needsLogin()
                 && client.server().access().admitsAnonymous()
                 && client.server().access().isCurrent()
-                && !client.identity().isStoredToken(request.get(1))) {
+                && !client.identity().isStoredToken(password)) {
             throw new RespError(
                     "ERR AUTH <password> called without any password configured for the default"
                             + " user. Are you sure your configuration is correct?");
         }
-        String user = request.size() == 2 ? AccessControl.DEFAULT_USER : request.get(1).toUtf8();
-        return logIn(client, user, request.get(request.size() - 1), () -> Reply.OK);
+        return logIn(client, user, password, () -> Reply.OK);
     }
 
     /** A refused login leaves the client who it was. */
@@ -91,8 +97,11 @@ final class ConnectionCommands {
                     return greeting(client);
                 };
         if (credentials > 0) {
-            return logIn(
-                    client, request.get(credentials).toUtf8(), request.get(credentials + 1), greet);
+            String user = request.get(credentials).toUtf8();
+            Bytes password = request.get(credentials + 1);
+            return client.stay()
+                    .divert(request, user, password)
+                    .orElseGet(() -> logIn(client, user, password, greet));
         }
         if (!client.isAuthenticated()) {
             throw Authorization.noAuth();

@@ -24,17 +24,11 @@ final class Dispatcher {
     /** The requests behind one that has waited in vain for the users fail for this long too. */
     private static final long OUTAGE_NANOS = 1_000_000_000;
 
-    /** Which replies are sent, as set by CLIENT REPLY. */
-    enum Replies {
-        ON,
-        OFF,
-        SKIP_NEXT
-    }
-
     private final Client client;
     private final Server server;
     private volatile String lastCommand = "NULL";
-    private Replies replies = Replies.ON;
+    private ReplyMode replies = ReplyMode.ON;
+    private ReplyMode repliesOfLastRequest = ReplyMode.ON;
     private long arrivalNanos;
 
     /** Read before a group's rights are looked up, so that it never vouches for older ones. */
@@ -53,10 +47,14 @@ final class Dispatcher {
         return lastCommand;
     }
 
-    void setReplies(Replies mode) {
-        if (mode != Replies.SKIP_NEXT || replies != Replies.OFF) {
+    void setReplies(ReplyMode mode) {
+        if (mode != ReplyMode.SKIP_NEXT || replies != ReplyMode.OFF) {
             replies = mode;
         }
+    }
+
+    ReplyMode repliesOfLastRequest() {
+        return repliesOfLastRequest;
     }
 
     void beginRequests() {
@@ -138,9 +136,10 @@ final class Dispatcher {
             Request request,
             @Nullable RespError refusal,
             long arrived) {
-        boolean skips = replies == Replies.SKIP_NEXT;
+        repliesOfLastRequest = replies;
+        boolean skips = replies == ReplyMode.SKIP_NEXT;
         if (skips) {
-            replies = Replies.ON;
+            replies = ReplyMode.ON;
         }
         ServedRequest served = new ServedRequest(client, command, request, arrived);
         RespError rejection =
@@ -152,10 +151,10 @@ final class Dispatcher {
         if (!client.isInTransaction() && !lastCommand.startsWith("client|")) {
             client.tracker().setCachingCommand(false);
         }
-        if (!skips && replies == Replies.ON) {
+        if (!skips && replies == ReplyMode.ON) {
             return job;
         }
-        boolean turnsOn = replies == Replies.ON && lastCommand.equals("client|reply");
+        boolean turnsOn = replies == ReplyMode.ON && lastCommand.equals("client|reply");
         return turnsOn || lastCommand.endsWith("subscribe") ? job : job.silenced();
     }
 

@@ -1,7 +1,6 @@
 package io.quorate.kv.resp.command;
 
 import io.netty.channel.Channel;
-import io.netty.handler.ssl.SslHandler;
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvToken;
@@ -22,20 +21,24 @@ final class Identity {
 
     /** Credentials, with what they were last found to allow. */
     final class Login {
-        private final CallerRights rights;
+        /** Null if there are no credentials, and the client may not be anonymous. */
+        private final @Nullable CallerRights rights;
 
         /** The stored user that they have identified at the login; empty for any other. */
         private final String user;
 
         private volatile Privileges last = Privileges.NONE;
 
-        private Login(CallerRights rights, String user) {
+        private Login(@Nullable CallerRights rights, String user) {
             this.rights = rights;
             this.user = user;
         }
 
         /** What they allow at this moment. Thread-safe. */
         Privileges current() {
+            if (rights == null) {
+                return Privileges.NONE;
+            }
             Rights now = rights.get();
             Privileges known = last;
             if (now.equals(known.rights())) {
@@ -51,10 +54,12 @@ final class Identity {
 
     private final Server server;
     private final Channel channel;
+    private final boolean needsLogin;
     private volatile @Nullable Login login;
     private @Nullable Privileges ofGroup;
 
-    Identity(Server server, Channel channel) {
+    Identity(Server server, Channel channel, boolean needsLogin) {
+        this.needsLogin = needsLogin;
         this.server = server;
         this.channel = channel;
     }
@@ -109,14 +114,16 @@ final class Identity {
     }
 
     void logOut() {
-        login = new Login(new CallerRights(server.access(), caller(Optional.empty())), "");
+        login =
+                new Login(
+                        needsLogin
+                                ? null
+                                : new CallerRights(server.access(), caller(Optional.empty())),
+                        "");
         recheck();
     }
 
     private KvCaller caller(Optional<KvToken> token) {
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        return KvCaller.ofPeer(
-                        channel.remoteAddress(), tls == null ? null : tls.engine().getSession())
-                .withToken(token);
+        return Callers.of(channel).withToken(token);
     }
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The state that the connections of a front end share: the clients, their subscriptions and
+ * The state that the connections of one namespace share: the clients, their subscriptions and
  * blocking commands, and the settings of CONFIG SET. Thread-safe.
  */
 public final class Server {
@@ -51,6 +51,7 @@ public final class Server {
     private final Channels channels;
     private final Waiters waiters;
     private final Tracking tracking;
+    private final Transfers transfers;
     private final Map<InertParameter, String> inertValues = new ConcurrentHashMap<>();
     private final AtomicLong peakMemory = new AtomicLong();
     private final int connectionsMax;
@@ -69,7 +70,9 @@ public final class Server {
             int connectionsMax,
             Channels channels,
             Waiters waiters,
-            Tracking tracking) {
+            Tracking tracking,
+            Transfers transfers) {
+        this.transfers = transfers;
         this.tracking = tracking;
         this.channels = channels;
         this.waiters = waiters;
@@ -85,6 +88,10 @@ public final class Server {
 
     AccessControl access() {
         return access;
+    }
+
+    Transfers transfers() {
+        return transfers;
     }
 
     RequestMeter meter() {
@@ -114,14 +121,18 @@ public final class Server {
         return node;
     }
 
-    /** Registers a connection until it closes; returns empty if the connection limit is reached. */
-    public synchronized Optional<Client> admit(Channel channel) {
+    /**
+     * Registers a connection until it closes or leaves; returns empty if the connection limit is
+     * reached.
+     */
+    public synchronized Optional<Client> admit(Channel channel, Arrival arrival) {
         if (clients.size() >= clientsMax) {
             return Optional.empty();
         }
-        Client client = new Client(this, lastId.incrementAndGet(), channel);
+        Client client = new Client(this, lastId.incrementAndGet(), channel, arrival);
         clients.put(client.id(), client);
-        channel.closeFuture().addListener(closed -> clients.remove(client.id()));
+        client.stay().whenEnded().thenRun(() -> clients.remove(client.id()));
+        client.stay().begin();
         return Optional.of(client);
     }
 

@@ -59,6 +59,11 @@ final class Transaction {
         return hasFlush;
     }
 
+    /** Whether a WATCH, even a failed one, guards the next transaction. */
+    boolean isWatching() {
+        return missesWatch || !watches.isEmpty();
+    }
+
     void open() {
         length = 0;
     }

@@ -19,20 +19,26 @@ import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The enrolment of this front end in the {@link Roster}. It is made when a write first needs it,
  * and again if another node has dropped it. Keeping it costs no writes: each second, the front end
  * looks at the roster in its own replica.
+ *
+ * <p>An enrolment that may rest drops itself when its tenants are idle, and makes no checks while
+ * the roster is empty.
  */
 public final class Enrolment implements EnrolledWriter {
 
     private static final long NONE = 0;
     private static final long CHECK_MILLIS = 1_000;
 
+    private static final int IDLE_CHECKS_MAX = 10;
     private static final Bytes NOT_ENROLLED = Reply.of(new RespError(Roster.NOT_ENROLLED));
     private static final ProgramCall LIST =
             new ProgramCall(
@@ -47,6 +53,11 @@ public final class Enrolment implements EnrolledWriter {
 
         /** Called every second, to retry what has failed. */
         void onCheck();
+
+        /**
+         * Whether it has no rows, and needs no checks before its next {@link Enrolment#execute}.
+         */
+        boolean isIdle();
     }
 
     /**
@@ -76,6 +87,16 @@ public final class Enrolment implements EnrolledWriter {
     private volatile long id = NONE;
     private volatile boolean mayEnrol = true;
     private int dropsUnderWay;
+    private boolean mayRest;
+    private boolean isStopped;
+
+    /** Null while resting. */
+    private @Nullable Future<?> nextCheck;
+
+    /** Counts the reasons to stay awake, so that a check from before the latest is not trusted. */
+    private long wakes;
+
+    private int idleChecks;
 
     /** Creates an enrolment whose writes go through these batchers of the event loop. */
     public Enrolment(KvNode node, EventExecutor loop, Batchers batchers) {
@@ -85,9 +106,43 @@ public final class Enrolment implements EnrolledWriter {
     }
 
     /** Begins the checks of every second. */
-    public void start(List<Tenant> all) {
+    public void start(List<Tenant> all, boolean mayRest) {
         tenants.addAll(all);
-        loop.schedule(this::check, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        this.mayRest = mayRest;
+        wake();
+    }
+
+    /** Resumes the checks. Thread-safe. */
+    void wake() {
+        execute(() -> {});
+    }
+
+    /** Ends the checks for good. Thread-safe. */
+    public void stop() {
+        submit(
+                () -> {
+                    isStopped = true;
+                    rest();
+                });
+    }
+
+    private void stayAwake() {
+        wakes++;
+        idleChecks = 0;
+        if (nextCheck == null && !isStopped) {
+            scheduleCheck();
+        }
+    }
+
+    private void scheduleCheck() {
+        nextCheck = loop.schedule(this::check, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void rest() {
+        if (nextCheck != null) {
+            nextCheck.cancel(false);
+            nextCheck = null;
+        }
     }
 
     public boolean hasId(long other) {
@@ -107,6 +162,14 @@ public final class Enrolment implements EnrolledWriter {
 
     @Override
     public void execute(Runnable task) {
+        submit(
+                () -> {
+                    stayAwake();
+                    task.run();
+                });
+    }
+
+    private void submit(Runnable task) {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException stopped) {
@@ -173,19 +236,45 @@ public final class Enrolment implements EnrolledWriter {
     }
 
     private void check() {
-        loop.schedule(this::check, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        scheduleCheck();
         tenants.forEach(Tenant::onCheck);
+        long wakesBefore = wakes;
         node.queryLocally(LIST, KvNode.QueryPool.READS)
                 .thenApply(reply -> UnitResult.decode(reply).get(0))
-                .thenAccept(result -> execute(() -> onListed(result)));
+                .thenAccept(result -> submit(() -> onListed(result, wakesBefore)));
     }
 
-    private void onListed(UnitResult result) {
-        if (!result.ran()) {
+    private void onListed(UnitResult result, long wakesBefore) {
+        if (isStopped) {
             return;
         }
+        // A version of the program without a roster refuses the query.
+        boolean isEmpty = true;
+        if (result.ran()) {
+            RosterView roster = RosterView.decode(result.replies().get(0));
+            isEmpty = roster.nodes().isEmpty();
+            review(roster);
+        }
+        if (mayRest && wakes == wakesBefore && isIdle()) {
+            onIdle(isEmpty);
+        }
+    }
+
+    private boolean isIdle() {
+        return dropsUnderWay == 0 && waiting.isEmpty() && tenants.stream().allMatch(Tenant::isIdle);
+    }
+
+    private void onIdle(boolean isRosterEmpty) {
+        if (id == NONE && isRosterEmpty) {
+            rest();
+        } else if (id != NONE && ++idleChecks >= IDLE_CHECKS_MAX) {
+            idleChecks = 0;
+            drop(id);
+        }
+    }
+
+    private void review(RosterView roster) {
         mayEnrol = true;
-        RosterView roster = RosterView.decode(result.replies().get(0));
         if (id != NONE && roster.hasDropped(id)) {
             onDropped(id);
         }

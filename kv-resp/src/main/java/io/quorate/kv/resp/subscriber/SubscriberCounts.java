@@ -238,6 +238,11 @@ public final class SubscriberCounts implements Enrolment.Tenant {
     }
 
     @Override
+    public synchronized boolean isIdle() {
+        return tallies.isEmpty() && !isBehind && !isChanging;
+    }
+
+    @Override
     public synchronized void onCheck() {
         if (isChanging && enrolment.isCutOff()) {
             stopWaiting();

@@ -14,6 +14,7 @@ public sealed interface Event {
     byte CALLED = 't';
     byte CHANGED = 'c';
     byte EXPIRED = 'x';
+    byte ENROLLED = 'e';
 
     /** A message for the subscribers of a channel, and of the patterns that match it. */
     record Message(Bytes channel, Bytes payload) implements Event {
@@ -53,6 +54,14 @@ public sealed interface Event {
         public Bytes encode() {
             return Bytes.wrap(
                     ByteBuffer.allocate(1 + Long.BYTES).put(EXPIRED).putLong(keys).array());
+        }
+    }
+
+    /** A front end has enrolled, so the others must notice when it is gone. */
+    record Enrolled() implements Event {
+        @Override
+        public Bytes encode() {
+            return Bytes.wrap(new byte[] {ENROLLED});
         }
     }
 
@@ -99,6 +108,7 @@ public sealed interface Event {
             case CALLED -> new Called(encoded.getLong(1), encoded.getLong(1 + Long.BYTES));
             case CHANGED -> Changed.decode(encoded);
             case EXPIRED -> new Expired(encoded.getLong(1));
+            case ENROLLED -> new Enrolled();
             case SHARD_MESSAGE -> decodeMessage(encoded, ShardMessage::new);
             default -> decodeMessage(encoded, Message::new);
         };

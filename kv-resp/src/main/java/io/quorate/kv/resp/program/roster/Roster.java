@@ -5,6 +5,7 @@ import io.quorate.kv.program.PlainTable;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Scan;
 import io.quorate.kv.resp.program.data.Budget;
+import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.nio.ByteBuffer;
@@ -123,6 +124,7 @@ public final class Roster {
         lastId = Math.max(lastId + 1, context.version());
         all.put(lastId, new Enrolled(lastId, node, 0, false));
         save();
+        context.emit(new Event.Enrolled().encode());
         return lastId;
     }
 
