@@ -21,6 +21,14 @@ public interface KvStoreProvider extends Provider {
     KvStore open(KvStoreContext context);
 
     /**
+     * As {@link #open}, for one of many stores that share the memory and the file descriptors of
+     * the node's {@code first} store, which this provider has opened. Internal.
+     */
+    default KvStore openBeside(KvStore first, KvStoreContext context) {
+        return open(context);
+    }
+
+    /**
      * Opens a store read-only, to check what a node would load at startup. Changes no file. Empty
      * if the directory has no store of this kind.
      *

@@ -70,7 +70,10 @@ final class Database {
         this.db = db;
         this.compactions = new Compactions(db, tuning);
         this.trail = trail;
-        this.cache = new RowCache(tuning.rowCacheBytes());
+        this.cache =
+                new RowCache(
+                        tuning.rowCacheBytes(),
+                        tuning.isFurther() ? RowCache.FEW_WRITE_MARKS : RowCache.WRITE_MARKS);
         this.pool = new FamilyPool(db, families.values());
         this.families = families;
         this.position = position;

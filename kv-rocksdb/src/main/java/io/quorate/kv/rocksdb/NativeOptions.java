@@ -3,6 +3,7 @@ package io.quorate.kv.rocksdb;
 import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.DataBlockIndexType;
@@ -10,8 +11,8 @@ import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
-import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.Priority;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
 import org.rocksdb.TablePropertiesCollectorFactory;
@@ -61,8 +62,13 @@ final class NativeOptions implements AutoCloseable {
      */
     private static final double DELETIONS_SHARE_MAX = 0.4;
 
+    /** Each family's memtable allocates its filter at once, and its other memory in such blocks. */
+    private static final long SMALL_ARENA_BYTES = 128 << 10;
+
+    private static final double SMALL_FILTER_SHARE = 0.002;
+
     private final FileScale scale;
-    private final LRUCache cache;
+    private final SharedResources shared;
     private final BloomFilter bloom = new BloomFilter(BLOOM_BITS_PER_KEY);
     private final SstFileManager space = watchedSpace();
     private final TablePropertiesCollectorFactory deletions =
@@ -89,7 +95,8 @@ final class NativeOptions implements AutoCloseable {
 
     NativeOptions(RocksTuning tuning, FileScale scale) {
         this.scale = scale;
-        cache = new LRUCache(tuning.blockCacheBytes());
+        this.shared = tuning.shared();
+        Cache cache = shared.acquireBlockCache();
         family =
                 familyOptions()
                         .setMaxWriteBufferNumber(MEMTABLES_MAX)
@@ -142,6 +149,22 @@ final class NativeOptions implements AutoCloseable {
                         .setInfoLogLevel(InfoLogLevel.INFO_LEVEL)
                         .setMaxLogFileSize(INFO_LOG_BYTES)
                         .setKeepLogFileNum(INFO_LOG_FILES);
+        if (tuning.isFurther()) {
+            makeSmall(tuning);
+        }
+    }
+
+    /** Keeps an empty store small, and the work of one busy store from holding up the others. */
+    private void makeSmall(RocksTuning tuning) {
+        family.setArenaBlockSize(Math.min(SMALL_ARENA_BYTES, tuning.writeBufferBytes() / 8))
+                .setMemtablePrefixBloomSizeRatio(SMALL_FILTER_SHARE);
+        database.setManifestPreallocationSize(SMALL_ARENA_BYTES)
+                .setTableCacheNumshardbits(2)
+                .setStatsDumpPeriodSec(0)
+                .setStatsPersistPeriodSec(0);
+        // All databases of a process share these threads, and each takes only its background jobs.
+        Env.getDefault().incBackgroundThreadsIfNeeded(tuning.backgroundJobs(), Priority.HIGH);
+        Env.getDefault().incBackgroundThreadsIfNeeded(2 * tuning.backgroundJobs(), Priority.LOW);
     }
 
     /**
@@ -212,6 +235,6 @@ final class NativeOptions implements AutoCloseable {
         deletions.close();
         space.close();
         bloom.close();
-        cache.close();
+        shared.releaseBlockCache();
     }
 }

@@ -56,7 +56,7 @@ final class RocksKvStore implements KvStore {
         this.tuning = tuning;
         this.locks = new StoreLocks(databases.directory().toString(), tuning.logged());
         this.writes = new Writes(databases, locks, tuning);
-        this.upkeep = new StoreUpkeep(databases, locks);
+        this.upkeep = new StoreUpkeep(databases, locks, tuning);
         this.reopening = new Reopening(databases.directory().path(), System::nanoTime);
         this.scrub = new TableScrub(() -> locks.read(() -> database().tables()));
         this.position = databases.current().position();
@@ -387,6 +387,10 @@ final class RocksKvStore implements KvStore {
                     return scrub;
                 });
         return scrub.checkNext();
+    }
+
+    RocksTuning tuning() {
+        return tuning;
     }
 
     /** For tests, which run its rounds themselves. */

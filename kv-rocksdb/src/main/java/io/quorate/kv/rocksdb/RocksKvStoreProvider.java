@@ -42,9 +42,19 @@ public final class RocksKvStoreProvider implements KvStoreProvider {
 
     @Override
     public KvStore open(KvStoreContext context) {
+        return open(context, RocksTuning.of(context.settings(), context.selfDurable()));
+    }
+
+    @Override
+    public KvStore openBeside(KvStore first, KvStoreContext context) {
+        return first instanceof RocksKvStore rocks
+                ? open(context, rocks.tuning().ofFurtherStore(context.selfDurable()))
+                : open(context);
+    }
+
+    private static KvStore open(KvStoreContext context, RocksTuning tuning) {
         try {
-            return RocksKvStore.open(
-                    context.directory(), RocksTuning.of(context.settings(), context.selfDurable()));
+            return RocksKvStore.open(context.directory(), tuning);
         } catch (IOException e) {
             throw failure(context, e);
         }

@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
  *     only the changed files
  * @param logged whether each write goes to RocksDB's write-ahead log and is durable when it
  *     returns; otherwise it is durable with the next flush
+ * @param shared what the stores of the node have in common
+ * @param isFurther whether the store is one of many beside the first, and so begins small
  */
 record RocksTuning(
         long blockCacheBytes,
@@ -37,7 +39,9 @@ record RocksTuning(
         int openFilesMax,
         long backlogBytesMax,
         long checkpointBytesMin,
-        boolean logged) {
+        boolean logged,
+        SharedResources shared,
+        boolean isFurther) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RocksTuning.class);
     private static final int CHECKPOINT_FILES = 32;
@@ -54,12 +58,17 @@ record RocksTuning(
                     CHECKPOINT_FILES,
                     0,
                     0,
+                    false,
+                    new SharedResources(8 << 20, 0, 1 << 20, CHECKPOINT_FILES),
                     false);
 
     /** The value of a setting that means "derive it from the limits of the process". */
     private static final long AUTOMATIC = 0;
 
-    private static final long CACHE_BYTES_MIN = 1L << 20;
+    /** A further store flushes at the size of the write buffers divided by this number. */
+    private static final int FURTHER_DIVISOR = 4;
+
+    static final long CACHE_BYTES_MIN = 1L << 20;
     private static final long ROW_CACHE_BYTES_MAX = 32L << 30;
     private static final long BUFFER_BYTES_MIN = 64L << 10;
 
@@ -70,7 +79,7 @@ record RocksTuning(
     private static final long AUTOMATIC_BUFFER_BYTES_MAX = 128L << 20;
 
     /** The fewest open files that RocksDB accepts. */
-    private static final int FILES_MIN = 20;
+    static final int FILES_MIN = 20;
 
     private static final int AUTOMATIC_FILES_MAX = 1_024;
 
@@ -179,16 +188,41 @@ record RocksTuning(
         // memtables: a restart on a full disk replays the unflushed writes into it.
         long backlog =
                 NativeOptions.MEMTABLES_MAX * Math.max(buffer, bufferBytes(AUTOMATIC, memoryBytes));
+        long blocks = cacheBytes(settings.size("block_cache_bytes"), memoryBytes);
+        long rows = rowCacheBytes(settings.size("row_cache_bytes"));
+        long files = settings.number("open_files_max");
         return new RocksTuning(
-                cacheBytes(settings.size("block_cache_bytes"), memoryBytes),
-                rowCacheBytes(settings.size("row_cache_bytes")),
+                blocks,
+                rows,
                 buffer,
                 compression(settings.text("compression")),
                 (int) settings.number("background_jobs"),
-                openFiles(settings.number("open_files_max"), filesMax),
+                openFiles(files, filesMax),
                 logged ? 0 : backlog,
                 settings.size("checkpoint_bytes_min"),
-                logged);
+                logged,
+                new SharedResources(
+                        blocks,
+                        rows,
+                        buffer,
+                        files == AUTOMATIC ? filesMax / 4 - CHECKPOINT_FILES : Long.MAX_VALUE),
+                false);
+    }
+
+    /** The tuning of a store beside the one that has this tuning. */
+    RocksTuning ofFurtherStore(boolean isLogged) {
+        return new RocksTuning(
+                blockCacheBytes,
+                Math.min(rowCacheBytes, CACHE_BYTES_MIN),
+                Math.max(BUFFER_BYTES_MIN, writeBufferBytes / FURTHER_DIVISOR),
+                compression,
+                backgroundJobs,
+                openFilesMax,
+                isLogged ? 0 : backlogBytesMax / FURTHER_DIVISOR,
+                checkpointBytesMin,
+                isLogged,
+                shared,
+                true);
     }
 
     /**

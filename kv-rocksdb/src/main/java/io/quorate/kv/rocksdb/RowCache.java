@@ -26,7 +26,8 @@ final class RowCache {
     }
 
     private static final int SHARD_BITS = 4;
-    private static final int WRITE_MARKS = 1 << 14;
+    static final int WRITE_MARKS = 1 << 14;
+    static final int FEW_WRITE_MARKS = 1 << 11;
 
     private final Shard[] shards = new Shard[1 << SHARD_BITS];
 
@@ -35,10 +36,48 @@ final class RowCache {
      * earlier positions bypass the cache. Keys in the same bucket share this position, which only
      * makes a few more reads bypass the cache.
      */
-    private final AtomicLongArray writeMarks = new AtomicLongArray(WRITE_MARKS);
+    private final AtomicLongArray writeMarks;
+
+    private volatile long bytesMax;
+    private volatile boolean wasRead;
+    private volatile boolean hasOverflowed;
 
     RowCache(long bytesMax) {
+        this(bytesMax, WRITE_MARKS);
+    }
+
+    /**
+     * @param marks a power of two
+     */
+    RowCache(long bytesMax, int marks) {
+        this.bytesMax = bytesMax;
+        this.writeMarks = new AtomicLongArray(marks);
         Arrays.setAll(shards, i -> new Shard(bytesMax / shards.length));
+    }
+
+    long bytesMax() {
+        return bytesMax;
+    }
+
+    /** Drops all rows, and sets another limit. */
+    void reset(long newBytesMax) {
+        bytesMax = newBytesMax;
+        for (Shard shard : shards) {
+            shard.reset(newBytesMax / shards.length);
+        }
+        hasOverflowed = false;
+    }
+
+    /** Whether a key was read since the last call. */
+    boolean takeWasRead() {
+        boolean before = wasRead;
+        wasRead = false;
+        return before;
+    }
+
+    /** Whether rows were evicted since the last {@link #reset}. */
+    boolean hasOverflowed() {
+        return hasOverflowed;
     }
 
     /**
@@ -48,6 +87,9 @@ final class RowCache {
      *     to it
      */
     Optional<Bytes> get(int family, Bytes key, long position, Loader loader) throws IOException {
+        if (!wasRead) {
+            wasRead = true;
+        }
         int hash = hash(family, key);
         Shard shard = shardOf(hash);
         Row cached = shard.get(hash, position);
@@ -95,8 +137,8 @@ final class RowCache {
         return shards[hash >>> (Integer.SIZE - SHARD_BITS)];
     }
 
-    private static int markOf(int hash) {
-        return hash & (WRITE_MARKS - 1);
+    private int markOf(int hash) {
+        return hash & (writeMarks.length() - 1);
     }
 
     /**
@@ -110,6 +152,11 @@ final class RowCache {
         private RowTable older;
 
         Shard(long bytesMax) {
+            newer = new RowTable(bytesMax / 2);
+            older = new RowTable(bytesMax / 2);
+        }
+
+        synchronized void reset(long bytesMax) {
             newer = new RowTable(bytesMax / 2);
             older = new RowTable(bytesMax / 2);
         }
@@ -149,6 +196,7 @@ final class RowCache {
             if (!RowTable.accepts(row)) {
                 newer.remove(hash);
             } else if (!newer.put(hash, row)) {
+                hasOverflowed = true;
                 RowTable emptied = older;
                 emptied.clear();
                 older = newer;

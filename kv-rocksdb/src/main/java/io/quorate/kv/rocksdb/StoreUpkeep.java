@@ -37,6 +37,7 @@ final class StoreUpkeep {
 
     private final Databases databases;
     private final StoreLocks locks;
+    private final StoreShare share;
 
     /** Has a thread only while there is work, and at most one round that waits. */
     private final ThreadPoolExecutor thread =
@@ -64,9 +65,10 @@ final class StoreUpkeep {
      */
     private volatile boolean wantsSpares;
 
-    StoreUpkeep(Databases databases, StoreLocks locks) {
+    StoreUpkeep(Databases databases, StoreLocks locks, RocksTuning tuning) {
         this.databases = databases;
         this.locks = locks;
+        this.share = new StoreShare(tuning, () -> thread.execute(this::run));
     }
 
     /** Starts a round if a write calls for one. The caller holds the lock for writes. */
@@ -85,6 +87,7 @@ final class StoreUpkeep {
      */
     void check() throws IOException {
         Database current = databases.current();
+        share.check(current);
         int checks =
                 checksWithDropped.updateAndGet(
                         before -> current.removableFamilies().isEmpty() ? 0 : before + 1);
@@ -130,6 +133,7 @@ final class StoreUpkeep {
 
     private void tidy(Database database) throws IOException {
         database.compactions().rescale(database.handles());
+        share.tidy(database);
         List<Family> dropped = database.removableFamilies();
         if (dropped.size() >= DROPPED_MAX
                 || bytesOf(database, dropped) >= DROPPED_BYTES_MAX
@@ -153,6 +157,7 @@ final class StoreUpkeep {
 
     /** Ends the thread. A round that still begins does nothing. */
     void close() {
+        share.close();
         thread.shutdown();
     }
 }

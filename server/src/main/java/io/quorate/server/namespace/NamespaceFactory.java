@@ -41,8 +41,8 @@ final class NamespaceFactory {
 
     @Singleton
     @Bean(preDestroy = "close")
-    KvStore store(NodeConfig config) {
-        return new NodeParts(config).openStore();
+    KvStore store(NodeConfig config, NamespaceHome namespace) {
+        return new NodeParts(config).openStoreBeside(namespace.node().getBean(KvStore.class));
     }
 
     @Singleton

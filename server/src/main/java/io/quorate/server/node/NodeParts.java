@@ -21,15 +21,26 @@ import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.kv.CommandCheck;
 import io.quorate.server.repair.NodeRepair;
 import java.util.UUID;
+import java.util.function.BiFunction;
 
 /** Opens the store, the storage and the transport, both for a starting node and for its repair. */
 public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     @Override
     public KvStore openStore() {
+        return openStore(KvStoreProvider::open);
+    }
+
+    /** Opens the store of a further namespace, which shares the memory of the node's first. */
+    public KvStore openStoreBeside(KvStore first) {
+        return openStore((provider, context) -> provider.openBeside(first, context));
+    }
+
+    private KvStore openStore(BiFunction<KvStoreProvider, KvStoreContext, KvStore> opening) {
         KvStoreProvider provider = KvStoreProvider.all().named(config.store());
         KvStore store =
-                provider.open(
+                opening.apply(
+                        provider,
                         new KvStoreContext(
                                 config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
                                 config.kvLimits(),

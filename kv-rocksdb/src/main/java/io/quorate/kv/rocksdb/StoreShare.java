@@ -1,0 +1,117 @@
+package io.quorate.kv.rocksdb;
+
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one store within its part of the {@link SharedResources}, and gives its memory back when it
+ * is no longer used. A store that is alone is left as it is.
+ */
+final class StoreShare {
+    /** After this many checks without a write or a read, that memory counts as unused. */
+    static final int IDLE_CHECKS = 10;
+
+    /** Smaller memtables are not worth a file. */
+    private static final long FLUSHED_BYTES_MIN = 256 << 10;
+
+    private final RocksTuning tuning;
+    private final SharedResources shared;
+    private final Runnable startRound;
+    private final AtomicBoolean isFlushDue = new AtomicBoolean();
+    private volatile long memtableBytes;
+    private volatile boolean needsRowCache;
+
+    /** The limit of open files that was last set, and the database that has it. */
+    private volatile int files;
+
+    private @Nullable Database limited;
+    private long checkedPosition = -1;
+    private int checksWithoutWrite;
+    private int checksWithoutRead;
+
+    /**
+     * @param startRound makes the store's upkeep call {@link #tidy} soon
+     */
+    StoreShare(RocksTuning tuning, Runnable startRound) {
+        this.tuning = tuning;
+        this.shared = tuning.shared();
+        this.startRound = startRound;
+        this.files = tuning.openFilesMax();
+        this.needsRowCache = !tuning.isFurther();
+        shared.add(this);
+    }
+
+    long memtableBytes() {
+        return memtableBytes;
+    }
+
+    boolean needsRowCache() {
+        return needsRowCache;
+    }
+
+    void flushSoon() {
+        memtableBytes = 0;
+        isFlushDue.set(true);
+        startRound.run();
+    }
+
+    /** Called about once a second, under the lock for queries. */
+    synchronized void check(Database database) throws IOException {
+        fitRowCache(database.cache());
+        checksWithoutWrite = database.position() == checkedPosition ? checksWithoutWrite + 1 : 0;
+        checkedPosition = database.position();
+        if (tuning.isFurther()
+                && checksWithoutWrite == IDLE_CHECKS
+                && database.rocks().activeMemtableBytes() >= FLUSHED_BYTES_MIN) {
+            flushSoon();
+        }
+        if (database != limited) {
+            limited = database;
+            files = tuning.openFilesMax();
+        }
+        if (files != fittingFiles()) {
+            startRound.run();
+        }
+    }
+
+    /** A further store has a small cache until that overflows, and again once it is not read. */
+    private void fitRowCache(RowCache cache) {
+        if (tuning.isFurther()) {
+            checksWithoutRead = cache.takeWasRead() ? 0 : checksWithoutRead + 1;
+            needsRowCache =
+                    checksWithoutRead < IDLE_CHECKS && (needsRowCache || cache.hasOverflowed());
+        }
+        long least = Math.min(tuning.rowCacheBytes(), RocksTuning.CACHE_BYTES_MIN);
+        long bytes = needsRowCache ? Math.max(least, shared.rowCacheBytesOfOne()) : least;
+        if (bytes != cache.bytesMax() || checksWithoutRead == IDLE_CHECKS) {
+            cache.reset(bytes);
+        }
+    }
+
+    private int fittingFiles() {
+        return shared.hasSeveralStores()
+                ? (int) Math.min(tuning.openFilesMax(), shared.filesOfOne())
+                : tuning.openFilesMax();
+    }
+
+    /** Called after some writes. The caller holds the lock that fixes the families. */
+    void tidy(Database database) throws IOException {
+        if (isFlushDue.getAndSet(false)) {
+            database.flush();
+        }
+        int fitting = fittingFiles();
+        if (files != fitting && database.rocks().hasSpaceForFamilies()) {
+            database.rocks().limitOpenFiles(fitting);
+            files = fitting;
+        }
+        if (shared.hasSeveralStores()) {
+            memtableBytes = database.rocks().activeMemtableBytes();
+            shared.limitMemtables();
+        }
+    }
+
+    void close() {
+        shared.remove(this);
+    }
+}
