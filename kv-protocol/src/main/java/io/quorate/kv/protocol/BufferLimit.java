@@ -1,6 +1,7 @@
 package io.quorate.kv.protocol;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,6 +14,9 @@ import java.util.function.LongSupplier;
  *
  * <p>Each connection or call counts its bytes in a {@link Share}. Small shares may grow until the
  * total is 50 % above the limit, so that large requests cannot crowd out small ones.
+ *
+ * <p>On a node with further namespaces, each may hold only a multiple of the memory that is still
+ * free. So busy ones get equal parts, and a quiet one finds room.
  */
 public final class BufferLimit {
 
@@ -42,6 +46,22 @@ public final class BufferLimit {
      */
     private static final long CLOSED = Long.MIN_VALUE / 2;
 
+    /** How many times the free memory a namespace may hold before its large shares stop growing. */
+    private static final int LARGE_FACTOR = 3;
+
+    private static final int SMALL_FACTOR = 7;
+
+    /** A namespace that holds less than the limit divided by this number is within its share. */
+    private static final int QUIET_DIVISOR = 16;
+
+    /** The limit of the node: this object, unless it is the view of a further namespace. */
+    private final BufferLimit node;
+
+    private final Map<String, BufferLimit> namespaces = new ConcurrentHashMap<>();
+
+    /** The part of the node's total that further namespaces hold. */
+    private final AtomicLong ofNamespaces = new AtomicLong();
+
     private final long bytesMax;
     private final LongSupplier nanoTime;
     private final AtomicLong total = new AtomicLong();
@@ -54,6 +74,18 @@ public final class BufferLimit {
     public BufferLimit(long bytesMax, LongSupplier nanoTime) {
         this.bytesMax = bytesMax;
         this.nanoTime = nanoTime;
+        this.node = this;
+    }
+
+    private BufferLimit(BufferLimit node) {
+        this.bytesMax = node.bytesMax;
+        this.nanoTime = node.nanoTime;
+        this.node = node;
+    }
+
+    /** See {@link ClientBudget#ofNamespace}. */
+    BufferLimit ofNamespace(String name) {
+        return node.namespaces.computeIfAbsent(name, absent -> new BufferLimit(node));
     }
 
     /**
@@ -97,6 +129,23 @@ public final class BufferLimit {
         }
     }
 
+    private void count(long bytes) {
+        total.addAndGet(bytes);
+        if (node != this) {
+            node.total.addAndGet(bytes);
+            node.ofNamespaces.addAndGet(bytes);
+        }
+    }
+
+    /** Whether this view's namespace holds at least {@code factor} times the free memory. */
+    private boolean exceedsFairShare(int factor) {
+        if (node.namespaces.isEmpty()) {
+            return false;
+        }
+        long own = total.get() - ofNamespaces.get();
+        return own >= bytesMax / QUIET_DIVISOR && own >= factor * (bytesMax - node.total.get());
+    }
+
     private static long counted(long bytes) {
         return Math.max(0, bytes) & -UNIT_BYTES;
     }
@@ -134,11 +183,11 @@ public final class BufferLimit {
             if (change == 0) {
                 return;
             }
-            total.addAndGet(change);
+            count(change);
 
             if (!listed) {
                 listed = true;
-                holders.add(this);
+                node.holders.add(this);
             }
         }
 
@@ -157,7 +206,7 @@ public final class BufferLimit {
                 return true;
             }
             long before = held.getAndAdd(-bytes);
-            total.addAndGet(counted(before - bytes) - counted(before));
+            count(counted(before - bytes) - counted(before));
             countRefusal();
             return false;
         }
@@ -165,8 +214,10 @@ public final class BufferLimit {
         /** Whether the memory is used up, so that this share must not grow. */
         public boolean isOverLimit() {
             long own = held.get();
+            boolean isLarge = own > SMALL_BYTES;
             return own >= UNIT_BYTES
-                    && total.get() >= bytesMax + (own > SMALL_BYTES ? 0 : bytesMax / 2);
+                    && (node.total.get() >= bytesMax + (isLarge ? 0 : bytesMax / 2)
+                            || exceedsFairShare(isLarge ? LARGE_FACTOR : SMALL_FACTOR));
         }
 
         /**
@@ -174,19 +225,21 @@ public final class BufferLimit {
          * least 25 % above the limit. That can happen because {@link #add} never refuses bytes.
          */
         public boolean isFarOverLimit() {
-            return held.get() > SMALL_BYTES && total.get() >= bytesMax + bytesMax / 4;
+            return held.get() > SMALL_BYTES
+                    && node.total.get() >= bytesMax + bytesMax / 4
+                    && (node.namespaces.isEmpty() || exceedsFairShare(LARGE_FACTOR));
         }
 
         /** Counts a request that the caller has refused because of {@link #isOverLimit}. */
         public void countRefusal() {
-            refused.increment();
+            node.refused.increment();
         }
 
         /** Releases all bytes, and ignores later changes. */
         public void close() {
-            total.addAndGet(-counted(held.getAndSet(CLOSED)));
+            count(-counted(held.getAndSet(CLOSED)));
             if (listed) {
-                holders.remove(this);
+                node.holders.remove(this);
             }
         }
     }

@@ -21,6 +21,23 @@ public record ClientBudget(
                 new BufferLimit(limits.bufferedBytesMax(), System::nanoTime));
     }
 
+    /**
+     * The view of one further namespace. From the first call on, each namespace gets only a fair
+     * share of the connections and the memory. The node's own budget is the view of the namespace
+     * {@code default}. Internal.
+     */
+    public ClientBudget ofNamespace(String name) {
+        return new ClientBudget(limits, connections.ofNamespace(name), buffers.ofNamespace(name));
+    }
+
+    /**
+     * Counts a connection for this view's namespace, and no longer for another. Returns false if
+     * the namespace has its share already; the connection must then be refused. Internal.
+     */
+    public boolean admit(ConnectionLimit.Permit permit) {
+        return permit.assignTo(connections);
+    }
+
     /** Registers the port of a front end. Each front end calls this once, when it starts. */
     public ConnectionLimit.Port addPort() {
         return connections.addPort(limits.connectionsMax());

@@ -1,11 +1,14 @@
 package io.quorate.kv.protocol;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the client connections of a node, over all its ports. A connection counts from the moment
@@ -15,6 +18,9 @@ import java.util.Set;
  * protocol do not lock out the rest. Beyond the limit, a port keeps a few <i>surplus</i>
  * connections open, to send their clients an error with the reason. A few more are
  * <i>privileged</i>: they serve other nodes and operators, who must not be locked out by clients.
+ *
+ * <p>On a node with further namespaces, each may hold only a multiple of the room that is still
+ * free. So busy ones get equal parts, and a quiet one finds room.
  */
 public final class ConnectionLimit {
 
@@ -31,19 +37,52 @@ public final class ConnectionLimit {
 
     private static final int RESERVE_DIVISOR = 16;
 
+    /** A namespace may hold this many times the connections that are still free. */
+    private static final int SHARE_FACTOR = 4;
+
     private final int max;
+
+    /** The limit of the node: this object, unless it is the view of a further namespace. */
+    private final ConnectionLimit node;
+
+    private final Map<String, ConnectionLimit> namespaces = new HashMap<>();
     private final List<Port> ports = new ArrayList<>();
     private final Set<Permit> privileged = new HashSet<>();
     private long refused;
 
+    /** The admitted connections of the ports that belong to further namespaces. */
+    private int ofNamespacePorts;
+
+    /** The connections of this view's namespace. Guarded by {@link #node}. */
+    private int assigned;
+
     /** Creates a limit of {@code max} admitted connections. */
     public ConnectionLimit(int max) {
         this.max = max;
+        this.node = this;
     }
 
-    /** Adds a port, which admits at most {@code portMax} connections. */
+    private ConnectionLimit(ConnectionLimit node) {
+        this.max = node.max;
+        this.node = node;
+    }
+
+    /** See {@link ClientBudget#ofNamespace}. */
+    ConnectionLimit ofNamespace(String name) {
+        synchronized (node) {
+            return node.namespaces.computeIfAbsent(name, absent -> new ConnectionLimit(node));
+        }
+    }
+
+    /**
+     * Adds a port, which admits at most {@code portMax} connections. That of a further namespace
+     * has no reserve.
+     */
     public synchronized Port addPort(int portMax) {
-        Port port = new Port(portMax);
+        if (node != this) {
+            return node.new Port(portMax, this);
+        }
+        Port port = new Port(portMax, null);
         ports.add(port);
         return port;
     }
@@ -66,13 +105,19 @@ public final class ConnectionLimit {
     public final class Port {
         private final int portMax;
 
+        /**
+         * The further namespace that all its connections belong to; null for a port of the node.
+         */
+        private final @Nullable ConnectionLimit owner;
+
         /** The connections that are open beyond the limit, oldest first. */
         private final Set<Permit> surplus = new LinkedHashSet<>();
 
         private int admitted;
 
-        private Port(int portMax) {
+        private Port(int portMax, @Nullable ConnectionLimit owner) {
             this.portMax = portMax;
+            this.owner = owner;
         }
 
         /**
@@ -110,11 +155,20 @@ public final class ConnectionLimit {
         }
 
         private boolean hasRoom() {
-            int taken = 0;
+            return room() > 0 && (owner == null || owner.assigned < SHARE_FACTOR * room());
+        }
+
+        private void count(int connections) {
+            admitted += connections;
+            ofNamespacePorts += owner == null ? 0 : connections;
+        }
+
+        private long room() {
+            int taken = ofNamespacePorts;
             for (Port port : ports) {
                 taken += port == this ? admitted : Math.max(port.admitted, max / RESERVE_DIVISOR);
             }
-            return admitted < portMax && taken < max;
+            return Math.min(portMax - admitted, max - taken);
         }
     }
 
@@ -127,6 +181,9 @@ public final class ConnectionLimit {
         private final Runnable disconnect;
         private volatile boolean admitted;
         private boolean released;
+
+        /** The view of the namespace that the connection counts for; null while that is unknown. */
+        private volatile @Nullable ConnectionLimit namespace;
 
         private Permit(Port port, Runnable disconnect) {
             this.port = port;
@@ -144,7 +201,8 @@ public final class ConnectionLimit {
             synchronized (ConnectionLimit.this) {
                 if (!admitted && !released && port.hasRoom()) {
                     admitted = true;
-                    port.admitted++;
+                    port.count(1);
+                    countFor(port.owner);
                     port.surplus.remove(this);
                     privileged.remove(this);
                 }
@@ -169,6 +227,39 @@ public final class ConnectionLimit {
             }
         }
 
+        /**
+         * See {@link ClientBudget#admit}. A connection beyond the limit counts for no namespace.
+         */
+        boolean assignTo(ConnectionLimit view) {
+            if (namespace == view) {
+                return true;
+            }
+            synchronized (ConnectionLimit.this) {
+                if (!admitted || released || namespace == view) {
+                    return true;
+                }
+                // The connection itself has taken some of the room.
+                if (!namespaces.isEmpty()
+                        && view.assigned >= SHARE_FACTOR * Math.max(1, port.room() + 1)) {
+                    refused++;
+                    return false;
+                }
+                countFor(view);
+                return true;
+            }
+        }
+
+        private void countFor(@Nullable ConnectionLimit view) {
+            ConnectionLimit former = namespace;
+            if (former != null) {
+                former.assigned--;
+            }
+            if (view != null) {
+                view.assigned++;
+            }
+            namespace = view;
+        }
+
         /** Starts to close the connection. */
         public void disconnect() {
             disconnect.run();
@@ -178,8 +269,9 @@ public final class ConnectionLimit {
         public void release() {
             synchronized (ConnectionLimit.this) {
                 if (admitted && !released) {
-                    port.admitted--;
+                    port.count(-1);
                 }
+                countFor(null);
                 released = true;
                 port.surplus.remove(this);
                 privileged.remove(this);
