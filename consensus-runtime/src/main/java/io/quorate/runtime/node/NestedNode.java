@@ -84,6 +84,11 @@ public final class NestedNode implements AutoCloseable {
             return hosted.isAsleep();
         }
 
+        /** Sets the listener for the end of each sleep. It must not block. */
+        public void onAwake(Runnable listener) {
+            hosted.host().setOnAwake(listener);
+        }
+
         @Override
         public void close() {
             hosted.closeAndWait();

@@ -26,6 +26,8 @@ final class SharedHost implements GroupHost {
 
     private int generation;
 
+    private volatile Runnable onAwake = () -> {};
+
     /** A leader's notice that it no longer leads the group, and when the notice arrived. */
     private record Release(NodeId leader, long atNanos) {}
 
@@ -91,6 +93,11 @@ final class SharedHost implements GroupHost {
     public void onAwake() {
         node.changes().mark(group);
         runParked();
+        onAwake.run();
+    }
+
+    void setOnAwake(Runnable listener) {
+        onAwake = listener;
     }
 
     /** Runs the task that {@link #whenAwake} has registered, if there is one. */

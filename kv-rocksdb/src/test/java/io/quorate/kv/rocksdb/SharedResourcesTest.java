@@ -59,17 +59,18 @@ class SharedResourcesTest {
 
     @Test
     void largestMemtableIsFlushedWhenAllTogetherExceedTheLimit() throws IOException {
+
         RocksKvStore busy = open();
-        List<RocksKvStore> quiet = List.of(open(), open());
-        fill(busy, 6_000);
+        List<RocksKvStore> quiet = List.of(open(), open(), open(), open(), open());
+        fill(busy, 3_500);
         check(busy, 0);
-        assertThat(busy.database().activeMemtableBytes()).isGreaterThan(8 << 20);
+        assertThat(busy.database().activeMemtableBytes()).isGreaterThan(6 << 20);
         for (RocksKvStore store : quiet) {
-            fill(store, 1_500);
+            fill(store, 1_100);
             check(store, 0);
         }
         check(busy, 0);
-        assertThat(busy.database().activeMemtableBytes()).isLessThan(1 << 20);
+        assertThat(busy.database().activeMemtableBytes()).isLessThan(64 << 10);
         for (RocksKvStore store : quiet) {
             assertThat(store.database().tables()).isEmpty();
         }
@@ -79,17 +80,17 @@ class SharedResourcesTest {
     void furtherStoreTakesMemoryOnlyWhileItIsUsed() throws IOException {
         SharedResources shared = open().tuning().shared();
         RocksKvStore further = open();
-        fill(further, 1_000);
+        fill(further, 700);
         check(further, 1);
         assertThat(shared.rowCacheBytesOfOne()).isEqualTo(16 << 20);
-        read(further, 1_000);
+        read(further, 700);
         check(further, 1);
         assertThat(shared.rowCacheBytesOfOne()).isEqualTo(8 << 20);
 
         check(further, StoreShare.IDLE_CHECKS);
         assertThat(shared.rowCacheBytesOfOne()).isEqualTo(16 << 20);
         assertThat(further.database().activeMemtableBytes()).isLessThan(64 << 10);
-        read(further, 1_000);
+        read(further, 700);
     }
 
     @Test

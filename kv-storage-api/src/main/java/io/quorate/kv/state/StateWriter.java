@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The write side of a {@link VersionedStore}: executes commands, stores their changes, and keeps
@@ -31,6 +32,7 @@ import java.util.TreeMap;
 final class StateWriter {
 
     private final KvStore store;
+    private final ExactSize size;
     private final Families families = new Families();
     private final Sessions sessions = new Sessions();
     private final VersionHistory history;
@@ -38,6 +40,7 @@ final class StateWriter {
     private final ProgramState programs;
     private final MergedRunner merged;
     private final Queries queries;
+    private final AtomicLong writtenBytes = new AtomicLong();
 
     private volatile KvStatistics statistics;
     private volatile HistoryExtent historyExtent;
@@ -69,6 +72,7 @@ final class StateWriter {
     /** Loads the state of a store. */
     StateWriter(KvStore store, KeptWindow window, Programs available) {
         this.store = store;
+        this.size = new ExactSize(store);
         this.history = new VersionHistory(window, families, store);
         this.queries = new Queries(store, history, families);
         Tables tables = new Tables();
@@ -290,7 +294,8 @@ final class StateWriter {
     }
 
     private void store(Changes changes) {
-        List<KvOutcome> outcomes = store.apply(changes.operations());
+        List<KvOutcome> outcomes = size.apply(changes.operations());
+        writtenBytes.addAndGet(changes.heldBytes());
         Invariant.check(
                 outcomes.size() == changes.operations().size(),
                 "the store returns %d outcomes for %d operations",
@@ -317,7 +322,7 @@ final class StateWriter {
         requireInSync();
         queries.restoreBegins();
         try {
-            store.restore(position, in);
+            size.restore(position, in);
         } catch (IOException | RuntimeException e) {
             queries.restoreEnded();
             throw e;
@@ -352,6 +357,14 @@ final class StateWriter {
 
     RecentReplies recentReplies() {
         return sessions.recent();
+    }
+
+    ExactSize size() {
+        return size;
+    }
+
+    long writtenBytes() {
+        return writtenBytes.get();
     }
 
     Queries queries() {

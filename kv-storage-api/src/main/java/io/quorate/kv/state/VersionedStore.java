@@ -214,6 +214,50 @@ public final class VersionedStore {
                 .withSize(new StoreSize(Math.max(0, size.keys()), Math.max(0, size.bytes())));
     }
 
+    /**
+     * The size of all current keys and values, those of programs included, as far as {@link
+     * #countData} has counted them. Only the newest writes are estimated. Internal.
+     */
+    public long dataBytes() {
+        return Math.max(0, writer.size().bytes() + deferredBytes());
+    }
+
+    /**
+     * Counts some more of the keys for {@link #dataBytes}, and returns whether all are counted.
+     * From the first call on, each write keeps that size current, at the cost of a read. Internal.
+     */
+    public boolean countData() {
+        return writer.size().countMore();
+    }
+
+    /** The part of {@link #dataBytes} that is exact. Never blocks. Internal. */
+    public long countedBytes() {
+        return writer.size().bytes();
+    }
+
+    /** Ends what {@link #countData} has begun. Internal. */
+    public void stopCountingData() {
+        writer.size().forget();
+    }
+
+    /** Roughly {@link #dataBytes}, from the store's estimates, which lag deletions. Internal. */
+    public long estimateDataBytes() {
+        long bytes = deferredBytes();
+        for (String family : store.columnFamilies()) {
+            bytes += family.equals(Layout.FAMILY) ? 0 : sizeOf(() -> store.size(family)).bytes();
+        }
+        return Math.max(0, bytes);
+    }
+
+    /** The bytes written since the opening. The data has grown by no more. Internal. */
+    public long writtenBytes() {
+        return writer.writtenBytes();
+    }
+
+    private long deferredBytes() {
+        return isUpgraded() ? sizeOf(this::deferredSize).bytes() : 0;
+    }
+
     private StoreSize deferredSize() {
         DeferredSize counted = queries.read(deferredSize::in);
         deferredSize = counted;

@@ -88,9 +88,13 @@ public final class Catalog implements NodeService {
         return Optional.ofNullable(copy.byName().get(name));
     }
 
-    /** Adds a callback that runs on the scheduler after this node's copy has changed. */
-    public void onChange(Runnable listener) {
+    /**
+     * Adds a callback that runs on the scheduler after this node's copy has changed. Returns the
+     * action that removes it.
+     */
+    public Runnable onChange(Runnable listener) {
         listeners.add(listener);
+        return () -> listeners.remove(listener);
     }
 
     /** Reads the catalog linearizably, with retries. Fails only with a {@link KvFailure}. */

@@ -6,14 +6,12 @@ import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The thread that hashes states for {@link Digests}. */
 @Singleton
 @Named(Digests.EXECUTOR)
 final class DigestThread implements Executor, NodeService {
-    private final ExecutorService thread =
-            Executors.newSingleThreadExecutor(DaemonThreads.named("digests"));
+    private final ExecutorService thread = DaemonThreads.whileNeeded("digests");
 
     @Override
     public void execute(Runnable task) {

@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies the {@link DiskFullPolicy} at least once a second while this node leads: it screens
- * writes, or transfers leadership to a voter with space. Reports this node's disk to its peers.
+ * writes, or transfers leadership to a voter with space. Reports this node's disk to its peers. A
+ * full {@link Quota} screens writes in the same way.
  */
 public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
@@ -76,9 +77,11 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     /** Whether another leader may have let deletions through since the disks last had space. */
     private boolean mayHaveMissedRemovals = true;
 
+    private boolean refusesForDisks;
     private long snapshotPosition;
     private long retriedNanos;
     private volatile boolean leadsFullVoter;
+    private volatile Optional<DiskFullPolicy.Refusal> ofQuota = Optional.empty();
     private volatile Optional<ConsensusError> refusal = Optional.empty();
 
     public DiskFullGuard(
@@ -125,10 +128,18 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
         return refusal;
     }
 
-    private void refuseWrites(Optional<DiskFullPolicy.Refusal> why) {
-        if (hasLog && why.isPresent() && refusal.isEmpty()) {
+    /** Sets the beginning of the error for the namespace's full quota; empty while it has room. */
+    public void setFullQuota(Optional<String> subject) {
+        ofQuota = subject.map(words -> new DiskFullPolicy.Refusal(words, "raised the quota", true));
+        task.runWithin(0);
+    }
+
+    private void refuseWrites(Optional<DiskFullPolicy.Refusal> ofDisks) {
+        if (hasLog && ofDisks.isPresent() && !refusesForDisks) {
             history.logHasGrown();
         }
+        refusesForDisks = ofDisks.isPresent();
+        Optional<DiskFullPolicy.Refusal> why = ofDisks.or(() -> ofQuota);
         refusal = why.map(DiskFullPolicy.Refusal::error);
         why.ifPresent(screen::refuseWith);
         database.screenWrites(why.map(present -> screen));
@@ -144,9 +155,15 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
             mayHaveMissedRemovals = true;
             refuseWrites(Optional.empty());
         }
-        if (!hasLog || status.snapshotPosition() != snapshotPosition) {
+        if (!hasLog
+                || (ofQuota.isPresent() && !refusesForDisks)
+                || status.snapshotPosition() != snapshotPosition) {
             snapshotPosition = status.snapshotPosition();
             screen.renewAllowance();
+        }
+        if (scheduler.isIdle()) {
+            scheduler.afterPeriod(PERIOD_MILLIS, () -> task.runWithin(0));
+            return RecurringTask.againAfter(RecurringTask.IDLE);
         }
         boolean isTight =
                 disk.isTight()
@@ -169,7 +186,9 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
             mayHaveMissedRemovals = false;
         } else if (policy.refusal().isEmpty()
                 && voters.stream().noneMatch(voter -> voter.disk() == Disk.UNKNOWN)) {
-            screen.forgetGrowth();
+            if (ofQuota.isEmpty()) {
+                screen.forgetGrowth();
+            }
             mayHaveMissedRemovals = false;
         }
         if (policy.successor().isEmpty()

@@ -43,23 +43,32 @@ record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
     /**
      * Why writes are refused.
      *
-     * @param subject the beginning of a sentence, such as "nodes 2, 3 have"
+     * @param subject the beginning of a sentence, such as "nodes 2, 3 have no disk space"
+     * @param enlarging the way out besides deleting, such as "enlarged the disk"
      */
-    record Refusal(String subject, boolean allowsDeletions) {
+    record Refusal(String subject, String enlarging, boolean allowsDeletions) {
+        /**
+         * @param nodes such as "nodes 2, 3 have"
+         */
+        Refusal(String nodes, boolean allowsDeletions) {
+            this(nodes + " no disk space", "enlarged the disk", allowsDeletions);
+        }
 
         ConsensusError error() {
             return new ConsensusError.DiskFull(
                     subject
                             + (allowsDeletions
-                                    ? " no disk space for writes that add data; reads, deletions and backups still work, and writes resume once you have deleted enough, or enlarged the disk"
-                                    : " no disk space for writes, not even for deletions; reads and backups still work, and writes resume once you have deleted other files, or enlarged the disk"));
+                                    ? " for writes that add data; reads, deletions and backups still work, and writes resume once you have deleted enough, or "
+                                    : " for writes, not even for deletions; reads and backups still work, and writes resume once you have deleted other files, or ")
+                            + enlarging);
         }
 
         /** The error for a write that neither adds nor frees anything. */
         ConsensusError ofUselessWrite() {
             return new ConsensusError.DiskFull(
                     subject
-                            + " no disk space for more writes that free nothing; deleting keys that exist still works, and writes resume once you have deleted enough, or enlarged the disk");
+                            + " for more writes that free nothing; deleting keys that exist still works, and writes resume once you have deleted enough, or "
+                            + enlarging);
         }
     }
 

@@ -67,7 +67,8 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
                 new DataFiles(
                         List.of(
                                 config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER),
-                                config.dataDirectory().resolve(NodeConfig.STORE_FOLDER)));
+                                config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
+                                config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER)));
         this.reserve = new Reserve(new FileVolume(config.dataDirectory()), segmentBytes(config));
         check(reserve::open);
     }

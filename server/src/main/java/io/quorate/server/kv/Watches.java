@@ -7,8 +7,12 @@ import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.SharedTask;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -27,9 +31,23 @@ public final class Watches implements NodeService, AutoCloseable {
     private static final int LARGE_PAGES_BYTES_MAX = 64 << 20;
     private static final long HEARTBEAT_MILLIS = 1_000;
 
+    /** A namespace may have this many times the watches that are still free. */
+    private static final int SHARE_FACTOR = 4;
+
+    /** A further namespace may take the memory for large pages divided by this number. */
+    private static final int LARGE_PAGES_DIVISOR = 4;
+
     private final ClosableSet<Watch> open = new ClosableSet<>();
     private final int watchesMax;
-    private final Watch.Shared shared;
+    private final RecurringTask heartbeats;
+
+    /** The memory for the large pages of all further namespaces, if this is the node's. */
+    private final Semaphore largeBytesOfNamespaces;
+
+    /** The watches of all namespaces of the node, which share one limit. */
+    private volatile Set<Watches> ofNode = new CopyOnWriteArraySet<>(Set.of(this));
+
+    private volatile Watch.Shared shared;
     private final Executor waker;
 
     private final SharedTask wake = new SharedTask(this::runOnWaker, this::wakeAll);
@@ -51,14 +69,31 @@ public final class Watches implements NodeService, AutoCloseable {
                         scheduler::nanoTime,
                         open::remove);
         this.waker = waker;
+        this.largeBytesOfNamespaces = new Semaphore(largeBytes);
+        this.heartbeats = new RecurringTask(scheduler, HEARTBEAT_MILLIS, this::sendHeartbeats);
         database.addChangeListener(this::wakeSoon);
-        scheduler.every(HEARTBEAT_MILLIS, this::sendHeartbeats);
     }
 
-    private void sendHeartbeats() {
-        if (hasWatches()) {
-            runOnWaker(() -> open.items().forEach(watch -> attempt(watch, watch::heartbeat)));
+    /** Makes these the watches of a further namespace, within the limits of its node. */
+    public void shareLimitsWith(Watches node) {
+        int bytes = shared.largeBytesMax() / LARGE_PAGES_DIVISOR;
+        shared =
+                new Watch.Shared(
+                        shared.database(),
+                        new NestedSemaphore(bytes, node.largeBytesOfNamespaces),
+                        bytes,
+                        shared.nanoTime(),
+                        shared.onEnd());
+        ofNode = node.ofNode;
+        ofNode.add(this);
+    }
+
+    private CompletionStage<Long> sendHeartbeats() {
+        if (!hasWatches()) {
+            return RecurringTask.againAfter(RecurringTask.IDLE);
         }
+        runOnWaker(() -> open.items().forEach(watch -> attempt(watch, watch::heartbeat)));
+        return RecurringTask.againAfter(HEARTBEAT_MILLIS);
     }
 
     private void wakeSoon() {
@@ -101,11 +136,13 @@ public final class Watches implements NodeService, AutoCloseable {
     /** Starts a watch. It runs until its client cancels it or receives an error. */
     void begin(Watch watch) {
         admit(watch).ifPresentOrElse(refusal -> watch.end(refusal.asException()), watch::heartbeat);
+        heartbeats.runWithin(HEARTBEAT_MILLIS);
     }
 
     /** Adds a watch, or returns why it is refused. */
     private synchronized Optional<ConsensusError> admit(Watch watch) {
-        if (open.items().size() >= watchesMax) {
+        int free = watchesMax - ofNode.stream().mapToInt(each -> each.open.items().size()).sum();
+        if (free <= 0 || (ofNode.size() > 1 && open.items().size() >= SHARE_FACTOR * free)) {
             return Optional.of(new ConsensusError.Overloaded("watches", watchesMax));
         }
         return open.add(watch) ? Optional.empty() : Optional.of(new ConsensusError.Closed());
@@ -124,6 +161,7 @@ public final class Watches implements NodeService, AutoCloseable {
     /** Ends all watches. Their clients can continue at another node. */
     @Override
     public void close() {
+        ofNode.remove(this);
         open.close().forEach(watch -> watch.end(new ConsensusError.Closed().asException()));
     }
 }

@@ -2,18 +2,19 @@ package io.quorate.server.namespace;
 
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.EngineStatus;
-import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.server.catalog.NamespaceHome;
+import io.quorate.server.disk.DiskMonitor;
+import io.quorate.server.kv.Watches;
 import io.quorate.server.lifecycle.InNamespace;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.node.Shutdown;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
-import io.quorate.server.thread.Scheduler;
+import io.quorate.server.thread.ScopedScheduler;
 import jakarta.inject.Singleton;
 import java.util.List;
 
@@ -22,50 +23,38 @@ import java.util.List;
 @InNamespace
 final class OpenReplica implements NodeService {
 
-    private static final long SIZE_PERIOD_MILLIS = 2_000;
-
     private final NestedNode.Hosted hosted;
     private final SwitchableEngine engine;
-    private final VersionedStore store;
+    private final Quota quota;
     private final PeerDirectory peers;
     private final List<NodeInfoPart> infoParts;
     private final Shutdown shutdown;
-    private final Scheduler scheduler;
+
     private final Runnable stopFollowing;
-    private volatile long bytes;
-    private volatile long countedPosition = -1;
 
     OpenReplica(
             NamespaceHome home,
             NestedNode.Hosted hosted,
             SwitchableEngine engine,
-            VersionedStore store,
+            Quota quota,
             PeerDirectory peers,
             List<NodeInfoPart> infoParts,
             Shutdown shutdown,
-            Scheduler scheduler) {
+            ScopedScheduler scheduler,
+            Watches watches) {
         this.hosted = hosted;
         this.engine = engine;
-        this.store = store;
+        this.quota = quota;
         this.peers = peers;
         this.infoParts = infoParts;
         this.shutdown = shutdown;
-        this.scheduler = scheduler;
+        DiskMonitor disk = home.node().getBean(DiskMonitor.class);
+        // A full disk needs the periodic tasks to get space back.
+        scheduler.follow(() -> hosted.isAsleep() && !disk.isFull());
+        hosted.onAwake(scheduler::wake);
+        watches.shareLimitsWith(home.node().getBean(Watches.class));
         this.stopFollowing =
                 peers.follow(home.node().getBean(PeerDirectory.class), home.created().getGroup());
-    }
-
-    @Override
-    public void start() {
-        scheduler.everyBlocking(SIZE_PERIOD_MILLIS, this::countBytes);
-    }
-
-    private void countBytes() {
-        long position = store.appliedPosition();
-        if (position != countedPosition) {
-            bytes = store.stats().size().bytes();
-            countedPosition = position;
-        }
     }
 
     EngineStatus status() {
@@ -79,7 +68,7 @@ final class OpenReplica implements NodeService {
     ReplicaState.Builder state() {
         EngineStatus status = status();
         return ReplicaState.newBuilder()
-                .setBytes(bytes)
+                .setBytes(quota.bytes())
                 .setApplied(status.applied())
                 .setLeading(status.leading())
                 .setVotes(status.membership().voters().contains(status.node()))

@@ -14,12 +14,14 @@ import io.quorate.server.lifecycle.Container;
 import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerConnections;
+import io.quorate.server.thread.LimitedExecutor;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.thread.ScopedScheduler;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /**
  * Creates the container of a further namespace: the parts of a whole server, on those of its node.
@@ -27,18 +29,44 @@ import java.util.List;
 @Singleton
 @Replicated
 @NodeWide
-record ReplicaContainers(
-        NodeConfig config, Catalog catalog, Scheduler scheduler, BeanLocator node) {
+final class ReplicaContainers {
 
     /** The parts that all namespaces of a node share. */
     private static final List<Class<?>> SHARED =
             List.of(
                     HistoryGate.class,
                     DiskMonitor.class,
-                    Readers.class,
                     PeerConnections.class,
-                    ClientBudget.class,
                     NodeCredentials.class);
+
+    /** The most threads for the periodic tasks of all further namespaces. */
+    private static final int ROUNDS_AT_ONCE = 8;
+
+    private final NodeConfig config;
+    private final Catalog catalog;
+    private final Scheduler scheduler;
+    private final BeanLocator node;
+    private final Executor rounds;
+
+    ReplicaContainers(NodeConfig config, Catalog catalog, Scheduler scheduler, BeanLocator node) {
+        this.config = config;
+        this.catalog = catalog;
+        this.scheduler = scheduler;
+        this.node = node;
+        this.rounds = new LimitedExecutor(scheduler::blocking, ROUNDS_AT_ONCE);
+    }
+
+    NodeConfig config() {
+        return config;
+    }
+
+    Catalog catalog() {
+        return catalog;
+    }
+
+    Scheduler scheduler() {
+        return scheduler;
+    }
 
     Container create(Namespace namespace, NestedNode host) {
         List<Object> borrowed = new ArrayList<>(List.of(host));
@@ -49,7 +77,9 @@ record ReplicaContainers(
                         ReplicaFolder.of(config, namespace.getGroup()).path(),
                         namespace.getEngine()),
                 List.of(
-                        new ScopedScheduler(scheduler),
+                        new ScopedScheduler(scheduler, rounds),
+                        node.getBean(Readers.class).ofNamespace(),
+                        node.getBean(ClientBudget.class).ofNamespace(namespace.getName()),
                         new NamespaceHome(namespace, catalog, node)),
                 borrowed);
     }

@@ -31,6 +31,9 @@ public final class ServingCheck {
     /** When a check last found this node serving; initially, the time of its start. */
     private volatile long servedNanos;
 
+    /** Whether that check was of an idle namespace, whose next one may come long after it. */
+    private volatile boolean wasIdle;
+
     private volatile boolean hasServed;
     private volatile boolean stopped;
 
@@ -70,9 +73,14 @@ public final class ServingCheck {
                                 .isPresent())) {
             servedNanos = now;
             hasServed = true;
+            wasIdle = scheduler.isIdle();
             return status.membership().member(status.node()).orElseThrow().isVoter()
                     ? ServingState.SERVING
                     : ServingState.SERVING_AS_LEARNER;
+        }
+        if (wasIdle) {
+            servedNanos = now;
+            wasIdle = false;
         }
         return now - servedNanos < ELECTION_NANOS ? ServingState.ELECTING : ServingState.NO_LEADER;
     }

@@ -4,7 +4,10 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,6 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class DaemonThreads {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonThreads.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final long IDLE_SECONDS = 10;
 
     private DaemonThreads() {}
 
@@ -21,6 +25,25 @@ public final class DaemonThreads {
                 .setDaemon(true)
                 .setNameFormat(name.replace("%", "%%"))
                 .build();
+    }
+
+    /** An executor that runs its tasks in order, and has a thread only while it is in use. */
+    public static ExecutorService whileNeeded(String name) {
+        return whileNeeded(name, 1);
+    }
+
+    /** A pool whose threads end when they are idle. */
+    static ExecutorService whileNeeded(String name, int threadsMax) {
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(
+                        threadsMax,
+                        threadsMax,
+                        IDLE_SECONDS,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        named(name));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     /** Waits for the tasks of a pool that was shut down, and interrupts them after a timeout. */

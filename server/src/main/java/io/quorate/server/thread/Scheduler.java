@@ -25,16 +25,34 @@ public interface Scheduler {
     /** The wall clock, in milliseconds since 1970. It may be wrong, and may jump. */
     long wallMillis();
 
+    /** Whether the group that this scheduler serves has been asleep for a while. */
+    default boolean isIdle() {
+        return false;
+    }
+
     /**
-     * Runs a task now, and then repeatedly with a fixed delay between runs, even if a run throws.
+     * As {@link #after}, for the next round of a periodic task. While the group {@link #isIdle},
+     * the delay is much longer, and ends when the group wakes.
      */
+    default void afterPeriod(long periodMillis, Runnable task) {
+        after(periodMillis, task);
+    }
+
+    /**
+     * As {@link #blocking}, for a round of a periodic task, which may have to wait for its turn.
+     */
+    default void blockingInTurn(Runnable task) {
+        blocking(task);
+    }
+
+    /** Runs a task now, and then repeatedly as {@link #afterPeriod} does, even if a run throws. */
     default void every(long periodMillis, Runnable task) {
         after(0, repeating(periodMillis, task, Runnable::run));
     }
 
     /** As {@link #every}, for a task that may block. */
     default void everyBlocking(long periodMillis, Runnable task) {
-        after(0, repeating(periodMillis, task, this::blocking));
+        after(0, repeating(periodMillis, task, this::blockingInTurn));
     }
 
     private Runnable repeating(long periodMillis, Runnable task, Executor executor) {
@@ -44,7 +62,7 @@ public interface Scheduler {
                             try {
                                 task.run();
                             } finally {
-                                after(periodMillis, repeating(periodMillis, task, executor));
+                                afterPeriod(periodMillis, repeating(periodMillis, task, executor));
                             }
                         });
     }

@@ -2,6 +2,7 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.FullQuota;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.resp.batch.Job;
@@ -68,6 +69,8 @@ final class AsyncReply {
         String reason = Text.of(Bytes.utf8(why.getMessage()));
         if (why.getCode().equals(KvErrorCode.UNAUTHENTICATED)) {
             return Authorization.wrongPassword();
+        } else if (FullQuota.caused(why)) {
+            return new RespError("OOM command not allowed: " + reason);
         } else if (why.getOutcomeUnknown()) {
             return new RespError("ERR the change may or may not have been made: " + reason);
         }

@@ -1,0 +1,150 @@
+package io.quorate.server.namespace;
+
+import io.quorate.kv.protocol.FullQuota;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.catalog.NamespaceHome;
+import io.quorate.server.disk.DiskFullGuard;
+import io.quorate.server.lifecycle.InNamespace;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.status.ConcernKind;
+import io.quorate.server.status.StatusPart;
+import io.quorate.server.thread.RecurringTask;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Measures the data of a further namespace, and has its {@link DiskFullGuard} refuse the writes
+ * that add data while it is above its quota. Every replica does so, since any may lead next. It
+ * runs only after a change.
+ */
+@Singleton
+@InNamespace
+final class Quota implements NodeService, StatusPart {
+    private static final long PERIOD_MILLIS = 2_000;
+
+    /** The period while the data may have crossed the quota. */
+    private static final long NEAR_PERIOD_MILLIS = 10;
+
+    private static final long FULL_PERIOD_MILLIS = 100;
+    private static final double NEARLY_FULL = 0.9;
+
+    /**
+     * One measurement.
+     *
+     * @param quota the quota at that time; 0 for none
+     * @param written the store's {@link VersionedStore#writtenBytes} before it
+     */
+    private record Usage(long bytes, long quota, long written) {
+        boolean isFull() {
+            return quota > 0 && bytes > quota;
+        }
+    }
+
+    private final NamespaceHome home;
+    private final VersionedStore store;
+    private final DiskFullGuard guard;
+    private final RecurringTask task;
+    private volatile Usage usage = new Usage(0, 0, 0);
+    private Runnable stopListening = () -> {};
+
+    Quota(NamespaceHome home, VersionedStore store, DiskFullGuard guard, Scheduler scheduler) {
+        this.home = home;
+        this.store = store;
+        this.guard = guard;
+        this.task =
+                new RecurringTask(
+                        scheduler,
+                        PERIOD_MILLIS,
+                        () ->
+                                CompletableFuture.supplyAsync(
+                                        this::measure, scheduler::blockingInTurn));
+    }
+
+    @Override
+    public void start() {
+        store.addListener(this::onApplied);
+        stopListening = home.catalog().onChange(this::onCatalog);
+        task.runWithin(0);
+    }
+
+    @Override
+    public void stop() {
+        stopListening.run();
+    }
+
+    /** The size of the data; only an estimate without a quota. */
+    long bytes() {
+        return usage.bytes();
+    }
+
+    private void onCatalog() {
+        if (home.entry().getQuotaBytes() != usage.quota()) {
+            task.runWithin(0);
+        }
+    }
+
+    private void onApplied() {
+        task.runWithin(delayMillis());
+    }
+
+    private long delayMillis() {
+        Usage last = usage;
+        if (last.isFull()) {
+            return FULL_PERIOD_MILLIS;
+        }
+        long most = last.bytes() + store.writtenBytes() - last.written();
+        return last.quota() > 0 && most > last.quota() ? NEAR_PERIOD_MILLIS : PERIOD_MILLIS;
+    }
+
+    private long measure() {
+        long quota = home.entry().getQuotaBytes();
+        long written = store.writtenBytes();
+        if (quota == 0) {
+            if (usage.quota() > 0) {
+                store.stopCountingData();
+            }
+            record(new Usage(store.estimateDataBytes(), 0, written));
+        } else if (store.countData()) {
+            record(new Usage(store.dataBytes(), quota, written));
+        } else {
+            // An unfinished count is too low, so it may only raise the size.
+            record(
+                    new Usage(
+                            Math.max(usage.quota() > 0 ? usage.bytes() : 0, store.countedBytes()),
+                            quota,
+                            written));
+            return 0;
+        }
+        return store.writtenBytes() == written ? RecurringTask.IDLE : delayMillis();
+    }
+
+    private void record(Usage now) {
+        Usage before = usage;
+        usage = now;
+        if (now.isFull() != before.isFull() || now.quota() != before.quota()) {
+            guard.setFullQuota(
+                    now.isFull()
+                            ? Optional.of(FullQuota.subject(home.name(), now.quota()))
+                            : Optional.empty());
+        }
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        Usage now = usage;
+        if (now.quota() > 0 && now.bytes() >= NEARLY_FULL * now.quota()) {
+            StatusPart.concern(
+                    status,
+                    ConcernKind.DISK_LOW,
+                    now.isFull()
+                            ? FullQuota.subject(home.name(), now.quota())
+                            : "namespace '%s' has nearly used up its quota of %s"
+                                    .formatted(home.name(), FullQuota.size(now.quota())),
+                    "delete some of its keys, or raise its quota",
+                    "");
+        }
+    }
+}

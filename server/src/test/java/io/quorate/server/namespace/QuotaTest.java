@@ -1,0 +1,79 @@
+package io.quorate.server.namespace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvOperation;
+import io.quorate.kv.health.Concern;
+import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.node.TestNamespaces;
+import io.quorate.server.node.TestNodes;
+import io.quorate.server.status.NodeStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class QuotaTest {
+    private static final int VALUE_BYTES = 16 << 10;
+    private static final long QUOTA = 1 << 20;
+
+    @TempDir Path directory;
+
+    @Test
+    void fullNamespaceRefusesOnlyItsOwnAdditions() throws IOException {
+        try (TestNodes nodes = TestNodes.replicated(directory, 1)) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            nodes.leader();
+            namespaces.create("shop", "raft", 1);
+            ReplicatedDatabase shop = namespaces.part(1, "shop", ReplicatedDatabase.class);
+            NodeStatus status = namespaces.part(1, "shop", NodeStatus.class);
+            for (int key = 0; key < 40; key++) {
+                awaitPut(shop, key);
+            }
+            namespaces.edit(1, "shop", entry -> entry.setQuotaBytes(QUOTA));
+            for (int key = 40; key < 64; key++) {
+                awaitPut(shop, key);
+            }
+            TestNodes.await(
+                    () -> put(shop, 0).contains("'shop' has no room in its quota of 1 MiB"));
+            assertThat(Concern.allOf(status.get().build()))
+                    .anyMatch(each -> each.problem().contains("quota"));
+            assertThat(put(namespaces.part(1, ReplicatedDatabase.class), 0)).isEmpty();
+            assertThat(namespaces.part(1, NodeStatus.class).get().getDiskFull()).isFalse();
+
+            assertThat(run(shop, new KvOperation.Delete("default", key(63)))).isEmpty();
+            awaitPut(shop, 63);
+            TestNodes.await(() -> put(shop, 0).contains("raised the quota"));
+
+            namespaces.edit(1, "shop", entry -> entry.setQuotaBytes(2 * QUOTA));
+            awaitPut(shop, 64);
+            assertThat(Concern.allOf(status.get().build()))
+                    .noneMatch(each -> each.problem().contains("quota"));
+        }
+    }
+
+    private static Bytes key(int number) {
+        return Bytes.utf8("key" + number);
+    }
+
+    private static void awaitPut(ReplicatedDatabase database, int key) {
+        TestNodes.await(() -> put(database, key).isEmpty());
+    }
+
+    private static String put(ReplicatedDatabase database, int key) {
+        return run(
+                database,
+                new KvOperation.Put("default", key(key), Bytes.wrap(new byte[VALUE_BYTES])));
+    }
+
+    /** Returns the error, or nothing. */
+    private static String run(ReplicatedDatabase database, KvOperation operation) {
+        return database.execute(new KvCommand.Write(operation), Optional.empty())
+                .handle((version, failure) -> failure == null ? "" : failure.toString())
+                .toCompletableFuture()
+                .join();
+    }
+}
