@@ -72,7 +72,7 @@ class SharedResourcesTest {
         check(busy, 0);
         assertThat(busy.database().activeMemtableBytes()).isLessThan(64 << 10);
         for (RocksKvStore store : quiet) {
-            assertThat(store.database().tables()).isEmpty();
+            assertThat(store.database().activeMemtableBytes()).isGreaterThan(2 << 20);
         }
     }
 

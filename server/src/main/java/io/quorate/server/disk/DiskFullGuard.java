@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Applies the {@link DiskFullPolicy} at least once a second while this node leads: it screens
  * writes, or transfers leadership to a voter with space. Reports this node's disk to its peers. A
- * full {@link Quota} screens writes in the same way.
+ * full quota screens writes in the same way.
  */
 public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
