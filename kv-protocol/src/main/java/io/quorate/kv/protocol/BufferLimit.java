@@ -83,8 +83,8 @@ public final class BufferLimit {
         this.node = node;
     }
 
-    /** See {@link ClientBudget#ofNamespace}. */
-    BufferLimit ofNamespace(String name) {
+    /** See {@link ClientBudget#ofNamespace}. Internal. */
+public BufferLimit ofNamespace(String name) {
         return node.namespaces.computeIfAbsent(name, absent -> new BufferLimit(node));
     }
 
