@@ -12,7 +12,7 @@ import java.util.Set;
  */
 final class ClientPreload {
     private static final Set<String> CLIENT_COMMANDS =
-            Set.of("kv", "status", "cluster", "user", "policy");
+            Set.of("kv", "status", "cluster", "namespace", "user", "policy");
 
     private ClientPreload() {}
 

@@ -14,6 +14,7 @@ import io.quorate.cli.demo.DemoCommand;
 import io.quorate.cli.kv.KvCommandGroup;
 import io.quorate.cli.kv.OptionLikeKeys;
 import io.quorate.cli.migrate.MigrateCommandGroup;
+import io.quorate.cli.namespace.NamespaceCommandGroup;
 import io.quorate.cli.user.PolicyCommandGroup;
 import io.quorate.cli.user.UserCommandGroup;
 import io.quorate.server.config.Version;
@@ -53,6 +54,7 @@ public final class Main extends BaseCommand implements Subcommands.Group {
                 .with("top", TopCommand.class)
                 .with("kv", KvCommandGroup.class)
                 .with("cluster", ClusterCommandGroup.class)
+                .with("namespace", NamespaceCommandGroup.class)
                 .with("user", UserCommandGroup.class)
                 .with("policy", PolicyCommandGroup.class)
                 .with("migrate", MigrateCommandGroup.class)

@@ -26,6 +26,8 @@ import picocli.CommandLine.Mixin;
             "  quorate cluster remove 1",
             "  quorate cluster replace 3",
             "  quorate cluster resize 5",
+            "  quorate cluster rebalance",
+            "  quorate cluster drain 2",
             "  quorate cluster transfer-leader 2",
             "  quorate cluster switch-engine paxos",
             "  quorate cluster snapshot",
@@ -50,6 +52,8 @@ public final class ClusterCommandGroup extends JsonCommand implements Subcommand
                 .with("remove", ClusterRemoveCommand.class)
                 .with("replace", ClusterReplaceCommand.class)
                 .with("resize", ClusterResizeCommand.class)
+                .with("rebalance", ClusterRebalanceCommand.class)
+                .with("drain", ClusterDrainCommand.class)
                 .with("transfer-leader", ClusterTransferCommand.class)
                 .with("switch-engine", ClusterSwitchEngineCommand.class)
                 .with("snapshot", ClusterSnapshotCommand.class)

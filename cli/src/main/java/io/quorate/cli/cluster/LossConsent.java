@@ -1,12 +1,10 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.cli.command.Confirmation;
 import io.quorate.cli.command.UsageException;
 import io.quorate.runtime.backup.RestorePoint;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import picocli.CommandLine.Option;
 
 /**
@@ -14,9 +12,6 @@ import picocli.CommandLine.Option;
  * without its quorum.
  */
 final class LossConsent {
-
-    /** The launcher script sets this property if standard error is a terminal. */
-    private static final String TERMINAL = "quorate.terminal";
 
     @Option(names = "--yes", description = "Accepts that writes may be lost, without asking.")
     private boolean yes;
@@ -64,19 +59,8 @@ final class LossConsent {
     private void require(String plan, String risks, PrintWriter err) throws IOException {
         err.println(plan);
         err.println(risks);
-        if (yes) {
-            return;
-        }
-        if (!Boolean.getBoolean(TERMINAL)) {
-            throw new UsageException("nothing was changed; to accept this, add --yes");
-        }
-        err.print("Type yes to continue: ");
-        err.flush();
-        String answer =
-                new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()))
-                        .readLine();
-        if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
-            throw new IllegalStateException("nothing was changed");
+        if (!yes) {
+            Confirmation.require(err);
         }
     }
 }

@@ -26,6 +26,7 @@ public final class OptionValues {
                     Map.entry("h", 3_600_000),
                     Map.entry("d", 86_400_000));
 
+    private static final Pattern SIZE = Pattern.compile("(\\d+(?:\\.\\d+)?) ?(?:([kmgt])(i)?)?b?");
     private static final int DAYS_MAX = 36_500;
 
     private OptionValues() {}
@@ -64,6 +65,26 @@ public final class OptionValues {
                             + "'");
         }
         return Duration.ofMillis(millis);
+    }
+
+    /**
+     * Parses a number of bytes such as {@code 500MB} or {@code 1.5GiB}.
+     *
+     * @throws UsageException that names the option, unless it is a size
+     */
+    public static long size(String option, String text) {
+        Matcher parts = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
+        if (parts.matches()) {
+            int power = parts.group(2) == null ? 0 : "kmgt".indexOf(parts.group(2)) + 1;
+            double bytes =
+                    Double.parseDouble(parts.group(1))
+                            * Math.pow(parts.group(3) == null ? 1_000 : 1_024, power);
+            if (bytes < Long.MAX_VALUE) {
+                return (long) Math.ceil(bytes);
+            }
+        }
+        throw new UsageException(
+                option + " takes a size, such as 4096, 500MB or 10GiB, not '" + text + "'");
     }
 
     /** Parses a node ID, and throws a {@link UsageException} if it is invalid. */

@@ -13,7 +13,7 @@ public final class TypedName {
     private static final Pattern CALL =
             Pattern.compile(
                     "(?<![\\w./-])quorate (?=(bench|cluster|completion|compare|config|demo|down|help"
-                            + "|init|kv|manual|migrate|policy|serve|sim|status|tls|token|top|up|user|version|wal)\\b)");
+                            + "|init|kv|manual|migrate|namespace|policy|serve|sim|status|tls|token|top|up|user|version|wal)\\b)");
 
     private TypedName() {}
 

@@ -110,6 +110,7 @@ public final class ConvertedConfig {
                                         ClientProtocols.addressKey(protocol.name()),
                                         member.clientAddress(protocol.name())));
         address("http_address", member.httpAddress());
+        address("zone", member.zone());
         if (!member.votes()) {
             line("role", LocalClusterConfig.quoted("learner"));
         }

@@ -14,11 +14,13 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,9 @@ public final class LeaderOperations implements Operations {
     private final List<Function<Member, CompletionStage<?>>> newcomerChecks =
             new CopyOnWriteArrayList<>();
 
+    private final List<Function<NodeId, CompletionStage<?>>> leaverChecks =
+            new CopyOnWriteArrayList<>();
+
     LeaderOperations(
             ConsensusEngine engine,
             Polls polls,
@@ -51,6 +56,11 @@ public final class LeaderOperations implements Operations {
     /** Adds a check of each node that a change adds. If its stage fails, the change is refused. */
     public void checkNewcomers(Function<Member, CompletionStage<?>> check) {
         newcomerChecks.add(check);
+    }
+
+    /** As {@link #checkNewcomers}, for each node that a change removes, unless that is forced. */
+    public void checkLeavers(Function<NodeId, CompletionStage<?>> check) {
+        leaverChecks.add(check);
     }
 
     private <T> CompletionStage<T> whileLeading(Supplier<CompletionStage<T>> operation) {
@@ -83,7 +93,28 @@ public final class LeaderOperations implements Operations {
                 engine.status().node(),
                 change.expectedVersion(),
                 change.members());
-        return runNewcomerChecks(change).thenCompose(checked -> engine.changeMembership(change));
+        return runNewcomerChecks(change)
+                .thenCompose(checked -> runLeaverChecks(change))
+                .thenCompose(checked -> engine.changeMembership(change));
+    }
+
+    /** They run at any replica, since it may have become the leader when the change is made. */
+    private CompletionStage<Void> runLeaverChecks(MembershipChange change) {
+        Membership present = engine.status().membership();
+        Set<NodeId> staying = change.members().stream().map(Member::id).collect(Collectors.toSet());
+        boolean isChecked = !change.forced() && change.expectedVersion() == present.version();
+        return CompletableFuture.allOf(
+                present.members().stream()
+                        .map(Member::id)
+                        .filter(node -> isChecked && !staying.contains(node))
+                        .flatMap(
+                                node ->
+                                        leaverChecks.stream()
+                                                .map(
+                                                        check ->
+                                                                check.apply(node)
+                                                                        .toCompletableFuture()))
+                        .toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletionStage<Void> runNewcomerChecks(MembershipChange change) {

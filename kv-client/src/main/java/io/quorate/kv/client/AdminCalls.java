@@ -57,6 +57,12 @@ final class AdminCalls implements AutoCloseable {
         return callLeader(method, request, OnUnknownOutcome.FAIL, deadlineNanos);
     }
 
+    /** As {@link #write}, for a request that may be sent again after an unknown outcome. */
+    <Q extends Message, A extends Message> A writeRepeatably(
+            KvMethod<Q, A> method, Q request, long deadlineNanos) {
+        return callLeader(method, request, OnUnknownOutcome.RETRY, deadlineNanos);
+    }
+
     private <Q extends Message, A extends Message> A callLeader(
             KvMethod<Q, A> method, Q request, OnUnknownOutcome onUnknown, long deadlineNanos) {
         requireCallable(calls.routes().target());

@@ -370,6 +370,11 @@ public final class KvAdmin implements AutoCloseable {
         return new EngineCalls(calls).change(request);
     }
 
+    /** The calls about namespaces. They end when this client is closed. */
+    public KvNamespaces namespaces() {
+        return new KvNamespaces(calls);
+    }
+
     /** The users and policies that the cluster stores. */
     public UserTable users() {
         return calls.read(

@@ -6,19 +6,29 @@ import io.quorate.admin.v1.BackupRequest;
 import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
+import io.quorate.admin.v1.CreateNamespaceRequest;
+import io.quorate.admin.v1.DeleteNamespaceReply;
+import io.quorate.admin.v1.DeleteNamespaceRequest;
 import io.quorate.admin.v1.Engine;
 import io.quorate.admin.v1.FoundReply;
 import io.quorate.admin.v1.FoundRequest;
 import io.quorate.admin.v1.GetUsersRequest;
+import io.quorate.admin.v1.ListNamespacesRequest;
 import io.quorate.admin.v1.LoginReply;
 import io.quorate.admin.v1.LoginRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
+import io.quorate.admin.v1.MovePlan;
+import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceOverview;
+import io.quorate.admin.v1.PlanMovesRequest;
 import io.quorate.admin.v1.SetUsersReply;
+import io.quorate.admin.v1.StartMovesReply;
 import io.quorate.admin.v1.TakeSnapshotReply;
 import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipReply;
 import io.quorate.admin.v1.TransferLeadershipRequest;
+import io.quorate.admin.v1.UpdateNamespaceRequest;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ClusterHealthRequest;
@@ -247,6 +257,43 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     LoginRequest.getDefaultInstance(),
                     LoginReply.getDefaultInstance());
 
+    public static final KvMethod<ListNamespacesRequest, NamespaceOverview> LIST_NAMESPACES =
+            call(
+                    "ListNamespaces",
+                    KvRole.MONITOR,
+                    ListNamespacesRequest.getDefaultInstance(),
+                    NamespaceOverview.getDefaultInstance());
+    public static final KvMethod<CreateNamespaceRequest, Namespace> CREATE_NAMESPACE =
+            call(
+                    "CreateNamespace",
+                    KvRole.ADMIN,
+                    CreateNamespaceRequest.getDefaultInstance(),
+                    Namespace.getDefaultInstance());
+    public static final KvMethod<UpdateNamespaceRequest, Namespace> UPDATE_NAMESPACE =
+            call(
+                    "UpdateNamespace",
+                    KvRole.ADMIN,
+                    UpdateNamespaceRequest.getDefaultInstance(),
+                    Namespace.getDefaultInstance());
+    public static final KvMethod<DeleteNamespaceRequest, DeleteNamespaceReply> DELETE_NAMESPACE =
+            call(
+                    "DeleteNamespace",
+                    KvRole.ADMIN,
+                    DeleteNamespaceRequest.getDefaultInstance(),
+                    DeleteNamespaceReply.getDefaultInstance());
+    public static final KvMethod<PlanMovesRequest, MovePlan> PLAN_MOVES =
+            call(
+                    "PlanMoves",
+                    KvRole.ADMIN,
+                    PlanMovesRequest.getDefaultInstance(),
+                    MovePlan.getDefaultInstance());
+    public static final KvMethod<MovePlan, StartMovesReply> START_MOVES =
+            call(
+                    "StartMoves",
+                    KvRole.ADMIN,
+                    MovePlan.getDefaultInstance(),
+                    StartMovesReply.getDefaultInstance());
+
     private static final List<KvMethod<?, ?>> ALL =
             List.of(
                     WRITE,
@@ -277,7 +324,13 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     FOUND,
                     GET_USERS,
                     SET_USERS,
-                    LOGIN);
+                    LOGIN,
+                    LIST_NAMESPACES,
+                    CREATE_NAMESPACE,
+                    UPDATE_NAMESPACE,
+                    DELETE_NAMESPACE,
+                    PLAN_MOVES,
+                    START_MOVES);
 
     private final String name;
     private final KvRole needs;

@@ -40,6 +40,10 @@ public final class CallAudit {
                     KvMethod.TAKE_SNAPSHOT,
                     KvMethod.BACKUP,
                     KvMethod.FOUND,
+                    KvMethod.CREATE_NAMESPACE,
+                    KvMethod.UPDATE_NAMESPACE,
+                    KvMethod.DELETE_NAMESPACE,
+                    KvMethod.START_MOVES,
                     KvMethod.SET_FAULT,
                     KvMethod.STATE);
 

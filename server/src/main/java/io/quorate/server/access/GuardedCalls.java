@@ -38,7 +38,12 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
                     KvMethod.SET_USERS,
                     KvMethod.CHANGE_MEMBERS,
                     KvMethod.TRANSFER_LEADERSHIP,
-                    KvMethod.CHANGE_ENGINE);
+                    KvMethod.CHANGE_ENGINE,
+                    KvMethod.CREATE_NAMESPACE,
+                    KvMethod.UPDATE_NAMESPACE,
+                    KvMethod.DELETE_NAMESPACE,
+                    KvMethod.PLAN_MOVES,
+                    KvMethod.START_MOVES);
 
     @Override
     public <Q extends Message, A extends Message> CompletionStage<A> call(

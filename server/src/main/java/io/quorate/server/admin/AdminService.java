@@ -8,8 +8,10 @@ import io.quorate.runtime.group.Group;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.placement.NamespaceCalls;
 import io.quorate.server.program.NewcomerCheck;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 
 /**
  * Serves the calls of operators at a node of a cluster. It does no authorization: the {@code Gate}
@@ -21,7 +23,11 @@ public final class AdminService {
 
     private final MethodTable table = new MethodTable(new Failures(Member::clientAddress));
 
-    AdminService(Group group, Backups backups, NewcomerCheck newcomers) {
+    AdminService(
+            Group group,
+            Backups backups,
+            NewcomerCheck newcomers,
+            Optional<NamespaceCalls> namespaces) {
         group.leader().checkNewcomers(newcomers::check);
         AdminAnswers answers = new AdminAnswers(group, group.leader());
         table.onCall(KvMethod.MEMBERS, answers::members);
@@ -31,6 +37,9 @@ public final class AdminService {
         table.onCall(KvMethod.TAKE_SNAPSHOT, request -> answers.takeSnapshot());
         table.onCall(KvMethod.FOUND, answers::found);
         backups.addTo(table);
+        namespaces.ifPresentOrElse(
+                calls -> calls.addTo(table), () -> NamespaceCalls.refuseIn(table));
+        namespaces.ifPresent(calls -> group.leader().checkLeavers(calls::checkLeaver));
     }
 
     public KvService calls() {

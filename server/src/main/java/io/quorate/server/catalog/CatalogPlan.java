@@ -85,6 +85,9 @@ public final class CatalogPlan implements Plan {
                                     .setReady(
                                             namespace.getReady()
                                                     || next == Assignment.Phase.SETTLED);
+                            if (next == Assignment.Phase.SETTLED) {
+                                namespace.clearJoining().clearLeaving();
+                            }
                         }
                     }
                 });

@@ -46,6 +46,7 @@ public record Config(
      * @param clientAddress its address for clients; empty if not given
      * @param furtherAddresses its addresses for clients over additional protocols, by protocol
      * @param httpAddress the address of its pages over HTTP; empty if not given
+     * @param zone its zone; empty if not given
      * @param votes whether it votes
      * @param origin its location in the config file
      */
@@ -55,6 +56,7 @@ public record Config(
             String clientAddress,
             Map<String, String> furtherAddresses,
             String httpAddress,
+            String zone,
             boolean votes,
             String origin) {
 

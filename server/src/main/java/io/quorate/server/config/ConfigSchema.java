@@ -46,6 +46,7 @@ final class ConfigSchema {
     static final String ALLOW_DOWNGRADE = "kv.allow_downgrade";
     static final String FAULT_INJECTION = "kv.fault_injection";
     static final String DATA_DIR = "server.data_dir";
+    static final String ZONE = "server.zone";
     static final String LISTEN = "server.listen";
     static final String BIND = "server.bind";
     static final String CONNECTIONS = "server.connections_max";
@@ -236,6 +237,10 @@ final class ConfigSchema {
                         "data",
                         "The directory in which each node has its folder, node-ID."),
                 Setting.text(
+                        ZONE,
+                        "",
+                        "The node's zone, such as its rack or data centre; if empty, the member's zone. The replicas of a namespace are spread over the zones."),
+                Setting.text(
                         LISTEN,
                         "",
                         "The address at which clients are served, host:port; if empty,"
@@ -391,6 +396,11 @@ final class ConfigSchema {
                         "",
                         "The address of its pages over HTTP, host:port; if empty, it"
                                 + " has none."));
+        addMember(
+                Setting.text(
+                        "zone",
+                        "",
+                        "Its zone, unless server.zone is set. All nodes without one count as one zone."));
         addMember(
                 Setting.choice(
                         "role",

@@ -97,6 +97,7 @@ final class MemberTables {
                         textOf(clientAddress),
                         furtherAddresses,
                         textOf(httpAddress),
+                        textOf(table.get("zone")),
                         votes,
                         origin));
     }

@@ -163,6 +163,11 @@ public record NodeConfig(
         return new ConfigSchema().typed(values).bool(ConfigSchema.ALLOW_DOWNGRADE);
     }
 
+    /** This node's zone; empty if it has none. */
+    public String zone() {
+        return values.getOrDefault(ConfigSchema.ZONE, "");
+    }
+
     /** When this node begins a new cluster, if it has no data. */
     public FoundingRule founding() {
         return FoundingRule.valueOf(

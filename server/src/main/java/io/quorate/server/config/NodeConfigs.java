@@ -15,6 +15,7 @@ import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvTls;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,13 +83,25 @@ public final class NodeConfigs {
                 config.text(ConfigSchema.ROUTING).equals(ConfigSchema.FORWARD),
                 httpAddress(config, mode, self),
                 Boolean.parseBoolean(config.text(ConfigSchema.HTTP_TLS)),
-                config.values(),
+                withZone(config, self),
                 AdminAccess.of(config.text(ConfigSchema.ADMIN)),
                 engineLimits(typed),
                 sizes,
                 ProcessLimits.current().callLimits(config, typed, sizes),
                 typed.bool(ConfigSchema.FAULT_INJECTION),
                 typed.number(ConfigSchema.DIGEST_INTERVAL));
+    }
+
+    /** All settings, with the member's zone unless they have one. */
+    private static Map<String, String> withZone(Config config, NodeId self) {
+        Map<String, String> values = new HashMap<>(config.values());
+        config.members().stream()
+                .filter(
+                        member ->
+                                member.id().equals(self)
+                                        && config.text(ConfigSchema.ZONE).isEmpty())
+                .forEach(member -> values.put(ConfigSchema.ZONE, member.zone()));
+        return values;
     }
 
     private static Map<String, Map<String, String>> engineSettings(Config config) {

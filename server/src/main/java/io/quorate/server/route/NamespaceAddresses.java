@@ -77,7 +77,7 @@ public final class NamespaceAddresses {
     /**
      * What a node adds to own ports. It goes by the ID, so that no port moves when a node leaves.
      */
-    static int offset(NodeId node, List<Member> members) {
+    public static int offset(NodeId node, List<Member> members) {
         Optional<String> host =
                 members.stream()
                         .filter(member -> member.id().equals(node))

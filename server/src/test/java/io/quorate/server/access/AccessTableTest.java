@@ -79,6 +79,12 @@ class AccessTableTest {
                     Map.entry("Found", KvRole.ADMIN),
                     Map.entry("GetUsers", KvRole.ADMIN),
                     Map.entry("SetUsers", KvRole.ADMIN),
+                    Map.entry("ListNamespaces", KvRole.MONITOR),
+                    Map.entry("CreateNamespace", KvRole.ADMIN),
+                    Map.entry("UpdateNamespace", KvRole.ADMIN),
+                    Map.entry("DeleteNamespace", KvRole.ADMIN),
+                    Map.entry("PlanMoves", KvRole.ADMIN),
+                    Map.entry("StartMoves", KvRole.ADMIN),
                     Map.entry("Login", KvRole.MONITOR));
 
     /** Answers every call, and counts them. */

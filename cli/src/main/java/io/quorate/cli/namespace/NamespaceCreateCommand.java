@@ -1,0 +1,132 @@
+package io.quorate.cli.namespace;
+
+import com.google.common.collect.Maps;
+import io.quorate.admin.v1.CreateNamespaceRequest;
+import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceOverview;
+import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.OptionValues;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate namespace create}. */
+@Command(
+        name = "create",
+        description = {
+            "Creates a namespace, waits until it serves, and shows how to connect.",
+            "The first one ends downgrades: from then on, no node can run 0.3.0 or older."
+        },
+        footer = {
+            "  quorate namespace create shop",
+            "  quorate namespace create shop --engine paxos --replicas 5 --quota 10GiB",
+            "  quorate namespace create jobs --resp-port 6400 --json"
+        })
+final class NamespaceCreateCommand extends NamespaceCommand {
+
+    @Parameters(paramLabel = "NAME", description = "Up to 63 lower case letters, digits and '-'.")
+    private String name = "";
+
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            description = "Its engine (default: the cluster's).")
+    private String engine = "";
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "A setting of that engine; it overrides those of the nodes.")
+    private Map<String, String> settings = new TreeMap<>();
+
+    @Option(
+            names = "--history-versions",
+            paramLabel = "N",
+            description =
+                    "How many versions watches and reads can go back (default: 25000). It never changes.")
+    private @Nullable Long historyVersions;
+
+    @Option(
+            names = "--history-bytes",
+            paramLabel = "SIZE",
+            description =
+                    "The most that those versions may take (default: 16MiB). It never changes.")
+    private @Nullable String historyBytes;
+
+    @Mixin private LimitOptions limits = new LimitOptions();
+    @Mixin private WaitOptions wait = new WaitOptions(120);
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Optional<Duration> timeout = wait.timeout();
+        CreateNamespaceRequest request = request();
+        try (NamespaceClient client = connect()) {
+            boolean isFirst = client.overview().getRevision() == 0;
+            Namespace created = client.calls().create(request);
+            err().println(
+                            "created namespace "
+                                    + name
+                                    + " on "
+                                    + NamespaceText.nodes(created.getNodesList()));
+            if (isFirst) {
+                err().println("it is the first: from now on, no node can run 0.3.0 or older");
+            }
+            if (timeout.isPresent()) {
+                client.await(
+                        timeout.get(),
+                        this::pending,
+                        "the nodes go on trying; 'quorate namespace delete " + name + "' gives up");
+            }
+            NamespaceOverview overview = client.overviewAtAllNodes();
+            describe(overview, NamespaceClient.find(overview, name));
+        }
+        return ExitCode.DONE;
+    }
+
+    private List<String> pending(NamespaceOverview overview) {
+        NamespaceStatus namespace = NamespaceClient.find(overview, name);
+        boolean isReported =
+                namespace.getReplicasList().stream()
+                        .allMatch(replica -> !replica.getUp() || replica.getState().getVotes());
+        return namespace.getEntry().getReady() && isReported
+                ? List.of()
+                : List.of(NamespaceText.progress(namespace));
+    }
+
+    private CreateNamespaceRequest request() {
+        Namespace.Builder namespace =
+                Namespace.newBuilder()
+                        .setName(name)
+                        .setId(new SecureRandom().nextLong(1, Long.MAX_VALUE))
+                        .setEngine(engine)
+                        .setQuotaBytes(limits.quotaBytes().orElse(0L))
+                        .putAllPorts(Maps.filterValues(limits.ports(), port -> port != 0));
+        settings.forEach(
+                (key, value) ->
+                        namespace.putSettings(
+                                key.replaceFirst(
+                                        "^" + Pattern.quote("consensus." + engine + "."), ""),
+                                value));
+        if (historyVersions != null) {
+            namespace.setHistoryVersions(Math.max(1, historyVersions));
+        }
+        if (historyBytes != null) {
+            namespace.setHistoryBytes(
+                    Math.max(1, OptionValues.size("--history-bytes", historyBytes)));
+        }
+        return CreateNamespaceRequest.newBuilder()
+                .setNamespace(namespace)
+                .setReplicas(limits.replicas().orElse(0))
+                .build();
+    }
+}

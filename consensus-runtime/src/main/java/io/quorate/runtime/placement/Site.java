@@ -1,0 +1,25 @@
+package io.quorate.runtime.placement;
+
+import io.quorate.api.NodeId;
+
+/**
+ * A node, as a place for replicas.
+ *
+ * @param zone names the nodes that may fail together; it may be empty
+ * @param freeBytes how much more data of groups it can take
+ * @param replicasMax how many replicas it can have in all
+ */
+public record Site(NodeId node, String zone, State state, long freeBytes, int replicasMax) {
+
+    /** Whether a node gets, keeps or loses replicas. */
+    public enum State {
+        /** It may get and lose replicas. */
+        OPEN,
+        /** It may lose replicas. */
+        FULL,
+        /** It keeps those that it has, since it may come back. */
+        DOWN,
+        /** It loses all replicas, whether it is up or down. */
+        DRAINED
+    }
+}

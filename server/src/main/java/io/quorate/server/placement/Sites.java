@@ -1,0 +1,161 @@
+package io.quorate.server.placement;
+
+import com.google.common.collect.Maps;
+import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceCatalogOrBuilder;
+import io.quorate.admin.v1.NamespaceNode;
+import io.quorate.admin.v1.NodeRoom;
+import io.quorate.admin.v1.ReplicaState;
+import io.quorate.api.NodeId;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.runtime.placement.PlacedGroup;
+import io.quorate.runtime.placement.Placement;
+import io.quorate.runtime.placement.Site;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The catalog and the nodes' reports, in the terms of {@link Placement}. */
+final class Sites {
+
+    /** The heap of an idle replica. Replicas may take half of a node's heap. */
+    private static final long REPLICA_HEAP_BYTES = 2 << 20;
+
+    /** A replica's data is on the disk twice: in its store, and in a snapshot. */
+    private static final int COPIES = 2;
+
+    private final List<NamespaceNode> nodes;
+    private final List<PlacedGroup> groups;
+    private final List<Site> sites;
+
+    Sites(
+            NamespaceCatalogOrBuilder catalog,
+            List<NamespaceNode> nodes,
+            Collection<Integer> drained) {
+        this.nodes = nodes;
+        this.groups = catalog.getNamespacesList().stream().map(this::placed).toList();
+        this.sites =
+                nodes.stream().map(node -> site(node, drained.contains(node.getNode()))).toList();
+    }
+
+    static long bytes(Namespace namespace, List<NamespaceNode> nodes) {
+        return nodes.stream()
+                .mapToLong(node -> bytesAt(node, namespace.getGroup()))
+                .max()
+                .orElse(0);
+    }
+
+    private static long bytesAt(NamespaceNode node, int group) {
+        return node.getReplicasOrDefault(group, ReplicaState.getDefaultInstance()).getBytes();
+    }
+
+    private PlacedGroup placed(Namespace namespace) {
+        return new PlacedGroup(
+                namespace.getGroup(),
+                bytes(namespace, nodes),
+                ids(namespace.getNodesList()),
+                Set.copyOf(ids(namespace.getJoiningList())),
+                !namespace.getReady());
+    }
+
+    private Site site(NamespaceNode node, boolean isDrained) {
+        NodeId id = NodeId.of(node.getNode());
+        NodeRoom room = node.getRoom();
+        long coming =
+                groups.stream()
+                        .filter(group -> group.joining().contains(id))
+                        .mapToLong(group -> group.bytes() - bytesAt(node, group.group()))
+                        .sum();
+        long free = room.hasDiskBytes() ? room.getDiskBytes() / COPIES - coming : Long.MAX_VALUE;
+        return new Site(
+                id,
+                room.getZone(),
+                isDrained ? Site.State.DRAINED : state(node),
+                free,
+                Math.toIntExact(room.getHeapBytes() / 2 / REPLICA_HEAP_BYTES));
+    }
+
+    private static Site.State state(NamespaceNode node) {
+        if (!node.getUp() || !node.hasRoom()) {
+            return Site.State.DOWN;
+        }
+        return node.getRoom().getDiskFull() ? Site.State.FULL : Site.State.OPEN;
+    }
+
+    /** The nodes for a new namespace; refuses if there are too few. */
+    List<Integer> place(Namespace namespace, long bytes, int replicas) {
+        List<PlacedGroup> all = new ArrayList<>(groups);
+        all.add(new PlacedGroup(namespace.getGroup(), bytes, List.of(), Set.of(), false));
+        return resize(all, namespace, replicas);
+    }
+
+    /** As {@link #place}, for a namespace of the catalog. */
+    List<Integer> resize(Namespace namespace, int replicas) {
+        return resize(groups, namespace, replicas);
+    }
+
+    private List<Integer> resize(List<PlacedGroup> all, Namespace namespace, int replicas) {
+        List<Integer> found = numbers(Placement.resize(sites, all, namespace.getGroup(), replicas));
+        if (found.size() < replicas) {
+            // A node that has just started reports in a moment, so the caller should try again.
+            long down =
+                    sites.stream()
+                            .filter(
+                                    site ->
+                                            site.state() == Site.State.DOWN
+                                                    && !found.contains(site.node().value()))
+                            .count();
+            throw KvFailure.answer(
+                    found.size() + down >= replicas
+                            ? KvErrorCode.UNAVAILABLE
+                            : KvErrorCode.INVALID_OPERATION,
+                    lack(namespace, replicas, found),
+                    false);
+        }
+        return found;
+    }
+
+    /** Explains why no other nodes than these can have a replica. */
+    String lack(Namespace namespace, int replicas, List<Integer> found) {
+        String reasons =
+                sites.stream()
+                        .filter(site -> !found.contains(site.node().value()))
+                        .map(site -> "node " + site.node() + " " + whyNot(site))
+                        .collect(Collectors.joining(", "));
+        return "namespace %s needs %d nodes, and %s; add a node, or give it fewer replicas"
+                .formatted(
+                        namespace.getName(),
+                        replicas,
+                        reasons.isEmpty() ? "the cluster has " + sites.size() : reasons);
+    }
+
+    private String whyNot(Site site) {
+        return switch (site.state()) {
+            case DRAINED -> "is drained";
+            case DOWN -> "is down";
+            case FULL -> "has a full disk";
+            case OPEN ->
+                    groups.stream().filter(group -> group.nodes().contains(site.node())).count()
+                                    >= site.replicasMax()
+                            ? "has heap for only " + site.replicasMax() + " replicas"
+                            : "has too little room";
+        };
+    }
+
+    /** The new nodes of the namespaces that should move, by group. */
+    Map<Integer, List<Integer>> rebalance() {
+        return Maps.transformValues(Placement.rebalance(sites, groups), Sites::numbers);
+    }
+
+    private static List<NodeId> ids(List<Integer> numbers) {
+        return numbers.stream().map(NodeId::of).toList();
+    }
+
+    private static List<Integer> numbers(List<NodeId> ids) {
+        return ids.stream().map(NodeId::value).toList();
+    }
+}
