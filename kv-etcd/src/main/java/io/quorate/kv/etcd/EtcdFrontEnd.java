@@ -1,50 +1,100 @@
 package io.quorate.kv.etcd;
 
 import io.quorate.kv.etcd.json.JsonGateway;
-import io.quorate.kv.etcd.program.EtcdProgram;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.etcd.store.Spool;
-import io.quorate.kv.etcd.store.StoreCounts;
+import io.quorate.kv.etcd.store.StoreLoops;
 import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.grpc.GrpcFrontEnd;
 import io.quorate.kv.protocol.FrontEndContext;
-import io.quorate.kv.protocol.FrontEndGauge;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.WriteObstacle;
+import io.quorate.kv.protocol.namespace.NamespaceFrontEnd;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
+import io.quorate.kv.protocol.namespace.SharedFrontEnd;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.function.ToLongFunction;
 
 /**
- * Serves etcd's gRPC API and its JSON gateway at one port. It owns the {@link EtcdStore}, and
- * closes it.
+ * Serves etcd's gRPC API and its JSON gateway, for all namespaces. It owns the {@link EtcdStore} of
+ * the namespace {@code default}, and closes it. Further namespaces borrow that store's threads.
  */
-final class EtcdFrontEnd implements KvFrontEnd {
+final class EtcdFrontEnd extends StoreFrontEnd implements SharedFrontEnd {
 
-    private static final WriteObstacle IMPORTING =
-            new WriteObstacle(
-                    WriteObstacle.Kind.REFUSED,
-                    "etcd's API refuses all requests, since an import has not finished",
-                    "wait for it; if it was interrupted, run 'quorate migrate' again");
-
-    private final EtcdStore store;
-    private final StoreSettings settings;
+    private final FrontEndContext context;
+    private final StoreLoops loops;
     private final Spool spool;
     private final EtcdServices services;
-    private final KvFrontEnd server;
+    private final Namespaces namespaces;
+    private final GrpcFrontEnd server;
 
-    EtcdFrontEnd(FrontEndContext context, KvNode node, EtcdStore store, StoreSettings settings) {
-        this.store = store;
-        this.settings = settings;
+    EtcdFrontEnd(
+            FrontEndContext context,
+            KvNode node,
+            EtcdStore store,
+            StoreLoops loops,
+            StoreSettings settings) {
+        super(node, store, settings);
+        this.context = context;
+        this.loops = loops;
         this.spool = Spool.in(node::scratchFolder, settings.spoolBytesMax());
         this.services =
                 new EtcdServices(node, store, spool, settings.version(), context.tls().isPresent());
-        JsonGateway gateway = new JsonGateway(services, node, context.budget().limits(), settings);
-        this.server = GrpcFrontEnd.serve(context, new EtcdGrpcApi(services, gateway));
+        this.namespaces =
+                new Namespaces(services, context.budget(), spool, NamespaceRouter.of(node));
+        this.server = GrpcFrontEnd.serve(context, api(Optional.empty()));
+    }
+
+    private EtcdGrpcApi api(Optional<String> namespace) {
+        PortRouting routing = new PortRouting(namespaces, namespace);
+        return new EtcdGrpcApi(
+                namespaces,
+                routing,
+                new JsonGateway(
+                        services.methods(),
+                        routing,
+                        routing::budgetOf,
+                        context.budget().limits(),
+                        settings));
+    }
+
+    @Override
+    public NamespaceFrontEnd add(String namespace, FrontEndContext own) {
+        KvNode node = own.node().orElseThrow();
+        EtcdStore added =
+                EtcdStore.startAsleep(
+                        namespace, node, own.budget().buffers(), settings, loops.lend());
+        ServedNamespace served =
+                new ServedNamespace(namespace, own, added, settings, namespaces, address());
+        namespaces.add(namespace, served);
+        return served;
+    }
+
+    @Override
+    public Port listen(String namespace, String address) {
+        KvFrontEnd port =
+                server.openPort(
+                        new FrontEndContext(
+                                address,
+                                context.tls(),
+                                context.certificates(),
+                                context.messageBytesMax(),
+                                context.admission(),
+                                false,
+                                Optional.empty(),
+                                context.budget()),
+                        api(Optional.of(namespace)));
+        return new OwnPort(port.address(), port);
+    }
+
+    private record OwnPort(String address, KvFrontEnd server) implements Port {
+        @Override
+        public void close() {
+            server.close();
+        }
     }
 
     @Override
@@ -58,57 +108,8 @@ final class EtcdFrontEnd implements KvFrontEnd {
     }
 
     @Override
-    public OptionalLong requestBytesMax() {
-        return OptionalLong.of(settings.requestBytesMax());
-    }
-
-    @Override
-    public Optional<String> program() {
-        return Optional.of(EtcdProgram.NAME);
-    }
-
-    @Override
-    public Optional<WriteObstacle> obstacle() {
-        return store.counts().isImporting() ? Optional.of(IMPORTING) : Optional.empty();
-    }
-
-    @Override
-    public List<FrontEndGauge> gauges() {
-        return List.of(
-                gauge("revision", "The newest revision.", StoreCounts::revision),
-                gauge(
-                        "revision.compacted",
-                        "The oldest revision that can be read.",
-                        StoreCounts::compactedRevision),
-                gauge("keys", "The keys at the newest revision.", StoreCounts::keys),
-                gauge(
-                        "bytes",
-                        "The bytes of keys and values, with their history.",
-                        StoreCounts::bytes),
-                gauge("leases", "The leases.", StoreCounts::leases),
-                gauge(
-                        "watch.streams",
-                        "The streams of watches at this node.",
-                        StoreCounts::watchStreams),
-                gauge("watches", "The watches at this node.", StoreCounts::watches),
-                gauge(
-                        "watches.slow",
-                        "The watches that read older events from the store.",
-                        StoreCounts::slowWatches),
-                gauge(
-                        "migrating",
-                        "1 while a migration is unfinished, so that clients are refused.",
-                        counts -> counts.isImporting() ? 1 : 0));
-    }
-
-    private FrontEndGauge gauge(
-            String name, String description, ToLongFunction<StoreCounts> value) {
-        return new FrontEndGauge(
-                "etcd." + name, description, () -> value.applyAsLong(store.counts()));
-    }
-
-    @Override
     public void tellNotServing() {
+        namespaces.tellNotServing();
         server.tellNotServing();
     }
 
@@ -125,13 +126,22 @@ final class EtcdFrontEnd implements KvFrontEnd {
     @Override
     public void kill() {
         server.kill();
-        store.close();
-        spool.close();
+        closeStores();
     }
 
     @Override
     public void close() {
+        List<ServedNamespace> served = namespaces.served();
+        served.forEach(ServedNamespace::stopAccepting);
+        long deadlineNanos = System.nanoTime() + FrontEndLimits.SHUTDOWN_GRACE.toNanos();
+        served.forEach(namespace -> namespace.awaitCalls(deadlineNanos));
+        served.forEach(ServedNamespace::kill);
         server.close();
+        closeStores();
+    }
+
+    private void closeStores() {
+        namespaces.served().forEach(ServedNamespace::kill);
         store.close();
         spool.close();
     }

@@ -5,6 +5,7 @@ import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdStore;
+import io.quorate.kv.etcd.store.StoreLoops;
 import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvFrontEnd;
@@ -61,9 +62,11 @@ public final class EtcdFrontEndProvider implements KvFrontEndProvider {
                                 () ->
                                         new IllegalArgumentException(
                                                 "etcd's API needs a context with a node"));
-        EtcdStore store = EtcdStore.start(context, node.settings(this));
+        StoreSettings settings = StoreSettings.of(node.settings(this));
+        StoreLoops loops = StoreLoops.onThreads();
+        EtcdStore store = EtcdStore.start(node, context.budget().buffers(), settings, loops);
         try {
-            return new EtcdFrontEnd(context, node, store, StoreSettings.of(node.settings(this)));
+            return new EtcdFrontEnd(context, node, store, loops, settings);
         } catch (RuntimeException e) {
             store.close();
             throw e;

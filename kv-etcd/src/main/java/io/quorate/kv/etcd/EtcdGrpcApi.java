@@ -1,14 +1,16 @@
 package io.quorate.kv.etcd;
 
+import io.grpc.Metadata;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.EventLoopGroup;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.service.EtcdMethod;
-import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.grpc.GrpcApi;
 import io.quorate.kv.grpc.Http1Service;
+import io.quorate.kv.grpc.ServedConnection;
+import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.v1.ErrorDetail;
@@ -16,9 +18,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
-/** Offers the methods of {@link EtcdServices} over gRPC. */
-record EtcdGrpcApi(EtcdServices services, Http1Service gateway) implements GrpcApi {
+/** Offers the methods of the API over gRPC, at one port. */
+record EtcdGrpcApi(Namespaces namespaces, PortRouting routing, Http1Service gateway)
+        implements GrpcApi {
 
     /**
      * The limit of concurrent calls on one connection. It is high because some clients open a
@@ -29,19 +34,31 @@ record EtcdGrpcApi(EtcdServices services, Http1Service gateway) implements GrpcA
 
     @Override
     public List<ServerServiceDefinition> services(EventLoopGroup eventLoops) {
+        namespaces.relay().runOn(eventLoops);
         Map<String, ServerServiceDefinition.Builder> byName = new LinkedHashMap<>();
-        for (EtcdMethod method : services.methods()) {
+        for (EtcdMethod method : namespaces.ofDefault().methods()) {
             byName.computeIfAbsent(method.service(), ServerServiceDefinition::builder)
                     .addMethod(
                             method.grpc(),
-                            (call, headers) -> GrpcCall.start(method, call, headers, eventLoops));
+                            (call, headers) ->
+                                    GrpcCall.start(routing, method, call, headers, eventLoops));
         }
         return byName.values().stream().map(ServerServiceDefinition.Builder::build).toList();
     }
 
     @Override
     public void endStreams() {
-        services.endLongCalls();
+        routing.endLongCalls();
+    }
+
+    @Override
+    public Optional<BufferLimit> memoryOf(ServedConnection connection, Metadata headers) {
+        return Optional.of(routing.budgetOf(GrpcCall.callerOf(connection, headers)).buffers());
+    }
+
+    @Override
+    public Optional<Supplier<CompletionStage<Boolean>>> healthProbe() {
+        return routing.healthProbe();
     }
 
     @Override
@@ -57,9 +74,10 @@ record EtcdGrpcApi(EtcdServices services, Http1Service gateway) implements GrpcA
 
     @Override
     public void onRefused(String fullMethodName, KvCaller caller, ErrorDetail reason) {
-        services.methods().stream()
-                .filter(method -> method.grpc().getFullMethodName().equals(fullMethodName))
-                .forEach(method -> method.onRefused(caller, error(reason)));
+        namespaces
+                .ofDefault()
+                .method(fullMethodName)
+                .ifPresent(method -> routing.onRefused(method, caller, error(reason)));
     }
 
     @Override

@@ -15,8 +15,12 @@ import io.quorate.kv.grpc.CallContext;
 import io.quorate.kv.grpc.LongMessages;
 import io.quorate.kv.grpc.ServedConnection;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvCaller;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A call that arrived over gRPC. */
@@ -29,6 +33,7 @@ final class GrpcCall implements Call {
     private final ServerCall<Message, Message> call;
     private final ServedConnection connection;
     private final KvCaller caller;
+    private final ClientBudget budget;
     private final boolean requiresLeader;
     private final ServedConnection.UnreadBytes unread;
     private final LongMessages longMessages;
@@ -38,15 +43,23 @@ final class GrpcCall implements Call {
     private volatile boolean hasEnded;
     private boolean hasSentHeaders;
 
-    private GrpcCall(ServerCall<Message, Message> call, Metadata headers, Executor eventLoops) {
+    private GrpcCall(
+            PortRouting routing,
+            ServerCall<Message, Message> call,
+            Metadata headers,
+            Executor eventLoops) {
         this.call = call;
         this.connection = CallContext.connection();
         this.wake = () -> eventLoops.execute(() -> listener.onReady());
-        this.caller =
-                Call.withToken(connection.peer(), headers.get(TOKEN), headers.get(AUTHORIZATION));
+        this.caller = callerOf(connection, headers);
+        this.budget = routing.budgetOf(caller);
         this.requiresLeader = "true".equals(headers.get(HAS_LEADER));
-        this.unread = connection.new UnreadBytes();
+        this.unread = connection.new UnreadBytes(budget.buffers());
         this.longMessages = LongMessages.of(call);
+    }
+
+    static KvCaller callerOf(ServedConnection connection, Metadata headers) {
+        return Call.withToken(connection.peer(), headers.get(TOKEN), headers.get(AUTHORIZATION));
     }
 
     private static Metadata.Key<String> header(String name) {
@@ -54,6 +67,7 @@ final class GrpcCall implements Call {
     }
 
     static ServerCall.Listener<Message> start(
+            PortRouting routing,
             EtcdMethod method,
             ServerCall<Message, Message> call,
             Metadata headers,
@@ -63,14 +77,24 @@ final class GrpcCall implements Call {
             // bytes must fit into the fixed amount of memory that is charged for each call.
             call.setOnReadyThreshold(BufferLimit.CALL_BYTES);
         }
-        GrpcCall started = new GrpcCall(call, headers, eventLoops);
-        started.listener = method.open(started);
+        GrpcCall started = new GrpcCall(routing, call, headers, eventLoops);
+        if (!method.isLogin() && !started.connection.admitTo(started.budget)) {
+            return started.refuseConnection();
+        }
+        started.listener = routing.open(method, started);
         if (method.takesManyRequests()) {
             return started.new Requests();
         }
         // Request two messages, so that a client that wrongly sends a second request gets an error.
         call.request(2);
         return started.new SingleRequest();
+    }
+
+    /** The namespace has its share of the connections, so this one ends after the error. */
+    private ServerCall.Listener<Message> refuseConnection() {
+        listener = listener.andOnEnd(connection::disconnect);
+        fail(EtcdException.tooManyRequests());
+        return new Requests();
     }
 
     static Status status(EtcdException error) {
@@ -92,6 +116,12 @@ final class GrpcCall implements Call {
         // After a pause of the process, the deadline's timer may fire later than a retry's.
         Deadline deadline = context.getDeadline();
         return context.isCancelled() || (deadline != null && deadline.isExpired());
+    }
+
+    @Override
+    public Optional<Duration> timeLeft() {
+        return Optional.ofNullable(context.getDeadline())
+                .map(deadline -> Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
     }
 
     @Override

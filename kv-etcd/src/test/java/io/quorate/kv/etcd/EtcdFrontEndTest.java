@@ -13,6 +13,7 @@ import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.etcd.store.Sender;
+import io.quorate.kv.etcd.store.StoreLoops;
 import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.etcd.v3.PutRequest;
 import io.quorate.kv.etcd.v3.PutResponse;
@@ -61,7 +62,8 @@ class EtcdFrontEndTest {
                             throw new UnsupportedOperationException();
                         },
                         false);
-        return new EtcdFrontEnd(context, node, heldStore(), StoreSettings.DEFAULT);
+        return new EtcdFrontEnd(
+                context, node, heldStore(), StoreLoops.onThreads(), StoreSettings.DEFAULT);
     }
 
     private static String ask(KvFrontEnd frontEnd, String line, String body) throws IOException {

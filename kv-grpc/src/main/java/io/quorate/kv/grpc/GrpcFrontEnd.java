@@ -12,7 +12,6 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
-import io.netty.util.concurrent.EventExecutor;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ClosableSet;
@@ -27,10 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,25 +178,6 @@ public final class GrpcFrontEnd implements PortHost {
             port.kill();
         }
         throw context.bindFailure(new IOException("the node is shutting down"));
-    }
-
-    /**
-     * The event loop of the calling thread, or any one if that is none. It drops the tasks that
-     * come after this front end has stopped.
-     */
-    public Executor eventLoop() {
-        EventExecutor loop =
-                StreamSupport.stream(threads.spliterator(), false)
-                        .filter(EventExecutor::inEventLoop)
-                        .findAny()
-                        .orElseGet(threads::next);
-        return task -> {
-            try {
-                loop.execute(task);
-            } catch (RejectedExecutionException stopped) {
-                // The connections are closed, so nobody waits for the task.
-            }
-        };
     }
 
     /** Sets the health status of the server, and of each of its services. */

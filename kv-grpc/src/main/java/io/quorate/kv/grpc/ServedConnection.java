@@ -74,6 +74,16 @@ public final class ServedConnection {
         return privileged ? permit.admitPrivileged() : permit.admit();
     }
 
+    /** Counts this connection for a namespace; false if that has its share of them already. */
+    public boolean admitTo(ClientBudget ofNamespace) {
+        return ofNamespace.admit(permit);
+    }
+
+    /** Starts to close the connection, without waiting for its calls. */
+    public void disconnect() {
+        permit.disconnect();
+    }
+
     /**
      * Opens a share of the node's buffer memory for one call or stream. If the client stalls while
      * the share holds memory, the whole connection is closed, since that is the only way to make

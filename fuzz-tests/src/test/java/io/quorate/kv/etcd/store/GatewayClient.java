@@ -10,6 +10,7 @@ import io.quorate.kv.etcd.json.JsonGateway;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.grpc.ServedConnections;
 import io.quorate.kv.program.Repeats;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndLimits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +65,10 @@ public final class GatewayClient {
         Spool none = new Spool(() -> Path.of("unused"), 0, node, () -> {});
         StoreSettings settings = StoreSettings.DEFAULT;
         EtcdServices services = new EtcdServices(node, node.store, none, settings.version(), false);
-        gateway = new JsonGateway(services, node, FrontEndLimits.DEFAULT, settings);
+        ClientBudget budget = ClientBudget.of(FrontEndLimits.DEFAULT);
+        gateway =
+                new JsonGateway(
+                        services.methods(), services, caller -> budget, budget.limits(), settings);
     }
 
     public static Stream<String> seeds() {

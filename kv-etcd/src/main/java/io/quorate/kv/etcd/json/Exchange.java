@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.grpc.ServedConnection;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvCaller;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ final class Exchange {
     private final Channel channel;
     private final ServedConnection connection;
     private final HttpRequest request;
+    private final ClientBudget budget;
     private final Consumer<Boolean> onFinished;
     private boolean keepAlive;
     private Runnable onEnd = () -> {};
@@ -37,10 +39,12 @@ final class Exchange {
             Channel channel,
             ServedConnection connection,
             HttpRequest request,
+            ClientBudget budget,
             Consumer<Boolean> onFinished) {
         this.channel = channel;
         this.connection = connection;
         this.request = request;
+        this.budget = budget;
         this.onFinished = onFinished;
         this.keepAlive = HttpUtil.isKeepAlive(request);
     }
@@ -49,7 +53,16 @@ final class Exchange {
         return request;
     }
 
+    /** The budget of the caller's namespace. */
+    ClientBudget budget() {
+        return budget;
+    }
+
     KvCaller caller() {
+        return callerOf(connection, request);
+    }
+
+    static KvCaller callerOf(ServedConnection connection, HttpRequest request) {
         return Call.withToken(
                 connection.peer(),
                 request.headers().get("grpc-metadata-token"),

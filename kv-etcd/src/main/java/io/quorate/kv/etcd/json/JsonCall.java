@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.etcd.service.CallListener;
+import io.quorate.kv.etcd.service.Destination;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.SpooledReply;
@@ -57,10 +58,15 @@ final class JsonCall implements Call {
         this.requests = new ArrayDeque<>(requests);
         this.caller = exchange.caller();
         this.requiresLeader = "true".equals(head.headers().get("grpc-metadata-hasleader"));
-        this.unread = exchange.connection().new UnreadBytes();
+        this.unread = exchange.connection().new UnreadBytes(exchange.budget().buffers());
     }
 
-    static void start(EtcdMethod method, Exchange exchange, String body, int valuesMax) {
+    static void start(
+            Destination destination,
+            EtcdMethod method,
+            Exchange exchange,
+            String body,
+            int valuesMax) {
         List<Message> requests;
         try {
             requests = JsonMessages.parse(body, method.request(), valuesMax);
@@ -69,15 +75,15 @@ final class JsonCall implements Call {
                         EtcdException.Code.INVALID_ARGUMENT, "this method takes one JSON object");
             }
         } catch (EtcdException e) {
-            method.onRefused(exchange.caller(), e);
+            destination.onRefused(method, exchange.caller(), e);
             exchange.respond(Responses.error(e));
             return;
         }
-        new JsonCall(method, exchange, requests).open();
+        new JsonCall(method, exchange, requests).open(destination);
     }
 
-    private void open() {
-        listener = method.open(this);
+    private void open(Destination destination) {
+        listener = destination.open(method, this);
         exchange.whenEnded(
                 () -> {
                     hasEnded = true;

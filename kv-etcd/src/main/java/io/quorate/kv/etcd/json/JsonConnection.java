@@ -14,7 +14,9 @@ import io.netty.util.ReferenceCountUtil;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.grpc.ServedConnection;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.protocol.KvCaller;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +26,7 @@ import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +42,7 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
 
     private final Channel channel;
     private final ServedConnection served;
+    private final Function<KvCaller, ClientBudget> budgets;
     private final FrontEndLimits limits;
     private final int bodyBytesMax;
     private final BiConsumer<Exchange, String> handler;
@@ -54,11 +58,13 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
     JsonConnection(
             Channel channel,
             ServedConnection served,
+            Function<KvCaller, ClientBudget> budgets,
             FrontEndLimits limits,
             int bodyBytesMax,
             BiConsumer<Exchange, String> handler) {
         this.channel = channel;
         this.served = served;
+        this.budgets = budgets;
         this.limits = limits;
         this.bodyBytesMax = bodyBytesMax;
         this.handler = handler;
@@ -67,13 +73,16 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
     /** A request that is arriving or being handled, and its memory. */
     private final class Arrival {
         private final HttpRequest request;
-        private final BufferLimit.Share memory = served.openShare(() -> !this.isComplete);
+        private final ClientBudget budget;
+        private final BufferLimit.Share memory;
         private ByteArrayOutputStream body = new ByteArrayOutputStream();
         private @Nullable EtcdException refusal;
         private volatile boolean isComplete;
 
         Arrival(HttpRequest request) {
             this.request = request;
+            this.budget = budgets.apply(Exchange.callerOf(served, request));
+            this.memory = served.openShare(budget.buffers(), () -> !isComplete);
             if (!served.admit(false) || !memory.tryAdd(BufferLimit.CALL_BYTES)) {
                 refuse(EtcdException.tooManyRequests());
             }
@@ -165,7 +174,8 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
     private void handle(Arrival complete) {
         complete.isComplete = true;
         cancelTimeout();
-        Exchange started = new Exchange(channel, served, complete.request, this::onFinished);
+        Exchange started =
+                new Exchange(channel, served, complete.request, complete.budget, this::onFinished);
         exchange = started;
         if (complete.refusal == null) {
             handler.accept(started, complete.takeBody());

@@ -8,24 +8,23 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.quorate.kv.etcd.service.Destination;
 import io.quorate.kv.etcd.service.EtcdMethod;
-import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.grpc.Http1Service;
 import io.quorate.kv.grpc.ServedConnection;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.FrontEndLimits;
-import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.KvCaller;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
-/**
- * Serves the methods of {@link EtcdServices} as JSON, and the pages for health, version and
- * metrics.
- */
+/** Serves the methods of the API as JSON, and the pages for health, version and metrics. */
 public final class JsonGateway implements Http1Service {
 
     private static final List<String> PREFIXES = List.of("/v3/", "/v3beta/");
@@ -34,7 +33,8 @@ public final class JsonGateway implements Http1Service {
 
     private final Map<String, EtcdMethod> byPath = new HashMap<>();
     private final ClosableSet<JsonConnection> connections = new ClosableSet<>();
-    private final Pages pages;
+    private final Destination destination;
+    private final Function<KvCaller, ClientBudget> budgets;
     private final FrontEndLimits limits;
 
     /** Enough for the largest request in base64. */
@@ -42,14 +42,24 @@ public final class JsonGateway implements Http1Service {
 
     private final int valuesMax;
 
+    /**
+     * Creates the gateway of one port.
+     *
+     * @param budgets gives the budget of a caller's namespace
+     */
     public JsonGateway(
-            EtcdServices services, KvNode node, FrontEndLimits limits, StoreSettings settings) {
-        this.pages = new Pages(node, services, settings.version());
+            List<EtcdMethod> methods,
+            Destination destination,
+            Function<KvCaller, ClientBudget> budgets,
+            FrontEndLimits limits,
+            StoreSettings settings) {
+        this.destination = destination;
+        this.budgets = budgets;
         this.bodyBytesMax = Math.max(BODY_BYTES_MIN, 2 * settings.requestBytesMax());
         this.valuesMax =
                 BodyCheck.valuesMax(settings.txnOperationsMax(), limits.bufferedBytesMax());
         this.limits = limits;
-        for (EtcdMethod method : services.methods()) {
+        for (EtcdMethod method : methods) {
             for (String prefix : PREFIXES) {
                 method.paths().forEach(path -> byPath.put(prefix + path, method));
             }
@@ -59,7 +69,7 @@ public final class JsonGateway implements Http1Service {
     @Override
     public void serve(Channel channel, ServedConnection served) {
         JsonConnection connection =
-                new JsonConnection(channel, served, limits, bodyBytesMax, this::handle);
+                new JsonConnection(channel, served, budgets, limits, bodyBytesMax, this::handle);
         channel.pipeline()
                 .addLast(new HttpServerCodec(), new HttpServerExpectContinueHandler(), connection);
         if (connections.add(connection)) {
@@ -71,10 +81,9 @@ public final class JsonGateway implements Http1Service {
 
     private void handle(Exchange exchange, String body) {
         HttpRequest request = exchange.request();
-        QueryStringDecoder uri = new QueryStringDecoder(request.uri());
-        EtcdMethod method = byPath.get(uri.rawPath());
+        EtcdMethod method = byPath.get(new QueryStringDecoder(request.uri()).rawPath());
         if (method == null) {
-            pages.serve(uri, exchange);
+            servePage(exchange);
         } else if (!request.method().equals(HttpMethod.POST)) {
             exchange.respond(Responses.methodNotAllowed());
         } else if (isFromWebPage(request)) {
@@ -87,9 +96,24 @@ public final class JsonGateway implements Http1Service {
                                     "web pages may not call this API; other clients must leave out the header Origin")));
         } else if (connections.isClosed()) {
             exchange.respond(Responses.error(EtcdException.stopped()));
+        } else if (method.isLogin() || exchange.connection().admitTo(exchange.budget())) {
+            JsonCall.start(destination, method, exchange, body, valuesMax);
         } else {
-            JsonCall.start(method, exchange, body, valuesMax);
+            exchange.closeAfterResponse();
+            exchange.respond(Responses.error(EtcdException.tooManyRequests()));
         }
+    }
+
+    private void servePage(Exchange exchange) {
+        destination
+                .page(exchange.request().uri(), exchange.caller())
+                .whenCompleteAsync(
+                        (page, failure) ->
+                                exchange.respond(
+                                        failure == null
+                                                ? Responses.of(page)
+                                                : Responses.error(EtcdException.of(failure))),
+                        exchange.eventLoop());
     }
 
     /**

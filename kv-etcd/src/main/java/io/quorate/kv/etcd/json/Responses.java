@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import io.quorate.kv.etcd.service.Page;
 import io.quorate.kv.etcd.store.EtcdException;
 import java.nio.charset.StandardCharsets;
 
@@ -23,8 +24,11 @@ final class Responses {
         return of(status, HttpHeaderValues.APPLICATION_JSON, json);
     }
 
-    static FullHttpResponse text(HttpResponseStatus status, String text) {
-        return of(status, HttpHeaderValues.TEXT_PLAIN, text);
+    static FullHttpResponse of(Page page) {
+        return of(
+                HttpResponseStatus.valueOf(page.status()),
+                page.isJson() ? HttpHeaderValues.APPLICATION_JSON : HttpHeaderValues.TEXT_PLAIN,
+                page.body());
     }
 
     private static FullHttpResponse of(HttpResponseStatus status, CharSequence type, String body) {

@@ -48,6 +48,7 @@ import io.quorate.kv.etcd.v3.AuthenticateResponse;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.NamespacePrefix;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.kv.v1.ErrorDetail;
@@ -233,7 +234,10 @@ final class AuthMethods {
                                                 throw error(
                                                         failure,
                                                         KvErrorCode.INVALID_OPERATION,
-                                                        ErrorDetail::getMessage);
+                                                        why ->
+                                                                EtcdException.ofServer(
+                                                                        Code.INVALID_ARGUMENT,
+                                                                        why.getMessage()));
                                             }
                                             return withHeader(reply.toBuilder());
                                         }));
@@ -241,10 +245,10 @@ final class AuthMethods {
 
     /** A node's failure with the given code is the client's mistake. */
     private static EtcdException error(
-            Throwable failure, String code, Function<ErrorDetail, String> text) {
+            Throwable failure, String code, Function<ErrorDetail, EtcdException> mistake) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof KvFailure refused && refused.detail().getCode().equals(code)
-                ? EtcdException.ofServer(Code.INVALID_ARGUMENT, text.apply(refused.detail()))
+                ? mistake.apply(refused.detail())
                 : EtcdException.of(failure);
     }
 
@@ -277,7 +281,8 @@ final class AuthMethods {
     }
 
     private CompletableFuture<Message> authenticate(AuthenticateRequest request, CallGuard guard) {
-        if (!access.isEnabled()) {
+        // Told that it needs no login, a client would go on without a token, in another namespace.
+        if (!access.isEnabled() && !namesNamespace(request)) {
             return CompletableFuture.failedFuture(
                     EtcdException.ofServer(
                             Code.FAILED_PRECONDITION, "authentication is not enabled"));
@@ -294,12 +299,16 @@ final class AuthMethods {
                                 throw error(
                                         failure,
                                         KvErrorCode.UNAUTHENTICATED,
-                                        why ->
-                                                "authentication failed, invalid user ID or password");
+                                        why -> EtcdException.wrongPassword());
                             }
                             return withHeader(
                                     AuthenticateResponse.newBuilder().setToken(token.secret()));
                         });
+    }
+
+    private static boolean namesNamespace(AuthenticateRequest login) {
+        return NamespacePrefix.of(login.getName()).isPresent()
+                || NamespacePrefix.of(login.getPassword()).isPresent();
     }
 
     private Message status() {

@@ -5,6 +5,7 @@ import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvToken;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,11 @@ public interface Call {
      * Whether the call has ended, was cancelled, has lost its connection or is past its deadline.
      */
     boolean hasGivenUp();
+
+    /** The time until the call's deadline; empty if it has none. */
+    default Optional<Duration> timeLeft() {
+        return Optional.empty();
+    }
 
     /** Allows the client to send this many more requests. Only for client-streaming methods. */
     void request(int count);

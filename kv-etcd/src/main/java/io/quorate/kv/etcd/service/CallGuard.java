@@ -4,7 +4,6 @@ import io.quorate.admin.v1.Grant.Space;
 import io.quorate.api.Bytes;
 import io.quorate.kv.etcd.program.Request;
 import io.quorate.kv.etcd.store.EtcdException;
-import io.quorate.kv.etcd.store.EtcdException.Code;
 import io.quorate.kv.etcd.store.Sender;
 import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.protocol.KvCaller;
@@ -54,7 +53,7 @@ final class CallGuard implements Sender {
         Rights now = rights();
         if (!now.isKnown()) {
             refuse(new Lack(Refusal.Reason.LOGIN, ""));
-            return Optional.of(unknown());
+            return Optional.of(EtcdException.unknown(caller()));
         }
         Optional<Lack> lack = rule.lack(now, request);
         if (lack.isEmpty()) {
@@ -62,15 +61,6 @@ final class CallGuard implements Sender {
         }
         refuse(lack.get());
         return Optional.of(EtcdException.permissionDenied());
-    }
-
-    private EtcdException unknown() {
-        if (caller().token().isPresent()) {
-            return EtcdException.ofServer(Code.UNAUTHENTICATED, "invalid auth token");
-        }
-        return caller().certificate().isPresent()
-                ? EtcdException.permissionDenied()
-                : EtcdException.ofServer(Code.INVALID_ARGUMENT, "user name is empty");
     }
 
     void refuse(Lack lack) {

@@ -19,4 +19,31 @@ public interface CallListener {
 
     /** The call has ended, or the client has disconnected. */
     default void onEnd() {}
+
+    /** This listener, with an action that runs after {@link #onEnd}. */
+    default CallListener andOnEnd(Runnable action) {
+        CallListener first = this;
+        return new CallListener() {
+            @Override
+            public void onRequest(Message request) {
+                first.onRequest(request);
+            }
+
+            @Override
+            public void onLastRequest() {
+                first.onLastRequest();
+            }
+
+            @Override
+            public void onReady() {
+                first.onReady();
+            }
+
+            @Override
+            public void onEnd() {
+                first.onEnd();
+                action.run();
+            }
+        };
+    }
 }

@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 import io.quorate.kv.etcd.meter.MethodMeter;
 import io.quorate.kv.etcd.store.EtcdException;
+import io.quorate.kv.etcd.v3.AuthenticateRequest;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.Rights;
@@ -18,6 +19,7 @@ import java.util.function.Function;
  * A method of etcd's API.
  *
  * @param paths its URL paths at the JSON gateway, without the version prefix
+ * @param waits whether a call may stay open indefinitely
  * @param handler starts a call
  */
 public record EtcdMethod(
@@ -25,6 +27,7 @@ public record EtcdMethod(
         Message request,
         List<String> paths,
         MethodMeter meter,
+        boolean waits,
         Function<Call, CallListener> handler) {
 
     /**
@@ -58,6 +61,15 @@ public record EtcdMethod(
         return declared.isServerStreaming()
                 ? MethodDescriptor.MethodType.SERVER_STREAMING
                 : MethodDescriptor.MethodType.UNARY;
+    }
+
+    /** The full name of the method, with that of its service. */
+    public String name() {
+        return grpc.getFullMethodName();
+    }
+
+    public boolean isLogin() {
+        return request instanceof AuthenticateRequest;
     }
 
     /** The full name of the method's service. */

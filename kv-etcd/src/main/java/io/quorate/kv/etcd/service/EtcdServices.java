@@ -1,5 +1,6 @@
 package io.quorate.kv.etcd.service;
 
+import com.google.common.collect.Maps;
 import io.quorate.kv.etcd.lock.Elections;
 import io.quorate.kv.etcd.lock.Locks;
 import io.quorate.kv.etcd.meter.Culprits;
@@ -8,7 +9,7 @@ import io.quorate.kv.etcd.meter.KeySizes;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdException.Code;
 import io.quorate.kv.etcd.store.EtcdStore;
-import io.quorate.kv.etcd.store.Spool;
+import io.quorate.kv.etcd.store.ReplySpace;
 import io.quorate.kv.etcd.v3.CampaignRequest;
 import io.quorate.kv.etcd.v3.CompactionRequest;
 import io.quorate.kv.etcd.v3.DeleteRangeRequest;
@@ -37,38 +38,42 @@ import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.protocol.meter.RequestMeter;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** All methods of etcd's API, as one node serves them. Thread-safe. */
-public final class EtcdServices {
+/** All methods of etcd's API, as one replica serves them. Thread-safe. */
+public final class EtcdServices implements Destination {
 
     /** The name of the client protocol. */
     public static final String PROTOCOL = "etcd";
 
     private final EtcdStore store;
-    private final Spool spool;
+    private final ReplySpace spool;
     private final Access access;
     private final AuditedWrites audited;
     private final EtcdMetrics metrics;
     private final LongCalls longCalls;
     private final List<EtcdMethod> methods;
+    private final Map<String, EtcdMethod> byName;
+    private final Pages pages;
 
     /**
      * Declares the methods.
      *
      * @param tls whether clients connect with TLS, for the members' URLs
      */
-    public EtcdServices(KvNode node, EtcdStore store, Spool spool, String version, boolean tls) {
+    public EtcdServices(
+            KvNode node, EtcdStore store, ReplySpace spool, String version, boolean tls) {
         this.access = new Access(node);
         this.audited = new AuditedWrites(store);
         this.store = store;
         this.spool = spool;
         this.longCalls = new LongCalls(access);
         RequestMeter meter = RequestMeter.of(node);
-        meter.setStoredKeys(new KeySizes(node, store));
-        meter.setCulpritFinder(Culprits::find);
+
         MethodTable table = new MethodTable(node, meter, access, spool);
         addKeys(table, new HealthRead(node, store));
         addLeases(table);
@@ -83,8 +88,17 @@ public final class EtcdServices {
         new AuthMethods(store, access).addTo(table);
         UnofferedMethods.addTo(table);
         this.methods = table.methods();
+        this.byName = Maps.uniqueIndex(methods, EtcdMethod::name);
+        this.pages = new Pages(node, this, version);
         this.metrics =
                 new EtcdMetrics(meter, store, methods.stream().map(EtcdMethod::meter).toList());
+    }
+
+    /** Lets the node's meters find the largest keys, and the culprits of slow commands. */
+    public static void describeKeys(KvNode node, EtcdStore store) {
+        RequestMeter meter = RequestMeter.of(node);
+        meter.setStoredKeys(new KeySizes(node, store));
+        meter.setCulpritFinder(Culprits::find);
     }
 
     private void addKeys(MethodTable table, HealthRead reads) {
@@ -221,6 +235,30 @@ public final class EtcdServices {
 
     public List<EtcdMethod> methods() {
         return methods;
+    }
+
+    /** The method with this {@link EtcdMethod#name}, if there is one. */
+    public Optional<EtcdMethod> method(String name) {
+        return Optional.ofNullable(byName.get(name));
+    }
+
+    private EtcdMethod own(EtcdMethod method) {
+        return Objects.requireNonNull(byName.get(method.name()));
+    }
+
+    @Override
+    public CallListener open(EtcdMethod method, Call call) {
+        return own(method).open(call);
+    }
+
+    @Override
+    public void onRefused(EtcdMethod method, KvCaller caller, EtcdException error) {
+        own(method).onRefused(caller, error);
+    }
+
+    @Override
+    public CompletionStage<Page> page(String uri, KvCaller caller) {
+        return pages.serve(uri, caller);
     }
 
     /** Ends the calls that {@linkplain Call#requiresLeader require a leader}, if there is none. */

@@ -98,10 +98,7 @@ abstract class LongCall implements CallListener {
         if (!isAllowed()) {
             spooled.close();
         } else if (!trySend(reply, spooled)) {
-            // After UNAVAILABLE, clients resume from the last reply that they have received.
-            fail(
-                    EtcdException.ofServer(
-                            EtcdException.Code.UNAVAILABLE, "too many replies wait to be read"));
+            fail(EtcdException.tooManyUnreadReplies());
         }
     }
 

@@ -3,7 +3,7 @@ package io.quorate.kv.etcd.service;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.quorate.kv.etcd.meter.MethodMeter;
-import io.quorate.kv.etcd.store.Spool;
+import io.quorate.kv.etcd.store.ReplySpace;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.meter.RequestKind;
 import io.quorate.kv.protocol.meter.RequestMeter;
@@ -22,9 +22,9 @@ final class MethodTable {
     private final KvNode node;
     private final RequestMeter meter;
     private final Access access;
-    private final Spool spool;
+    private final ReplySpace spool;
 
-    MethodTable(KvNode node, RequestMeter meter, Access access, Spool spool) {
+    MethodTable(KvNode node, RequestMeter meter, Access access, ReplySpace spool) {
         this.node = node;
         this.meter = meter;
         this.access = access;
@@ -79,19 +79,20 @@ final class MethodTable {
         }
 
         private void unary(UnaryCall.Service<Q> service) {
-            opens(call -> new UnaryCall<>(call, service, access, spool.openReply()));
+            opens(false, call -> new UnaryCall<>(call, service, access, spool.openReply()));
         }
 
         /** Sets the handler of a {@link LongCall}, which brings its own rule. */
         void waits(BiFunction<Call, CallGuard, CallListener> handler) {
             opens(
+                    true,
                     call -> {
                         call.setKind(RequestKind.WAIT);
                         return handler.apply(call, call.guard());
                     });
         }
 
-        private void opens(Function<MeteredCall, CallListener> handler) {
+        private void opens(boolean waits, Function<MeteredCall, CallListener> handler) {
             MethodDescriptor<Message, Message> grpc =
                     EtcdMethod.describe(name, prototype, prototype);
             MethodMeter own =
@@ -107,6 +108,7 @@ final class MethodTable {
                             prototype,
                             paths,
                             own,
+                            waits,
                             call -> new MeteredCall(call, own, access).servedBy(handler)));
         }
     }

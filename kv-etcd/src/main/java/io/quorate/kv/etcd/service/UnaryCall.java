@@ -2,9 +2,11 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdException;
-import io.quorate.kv.etcd.store.EtcdException.Code;
 import io.quorate.kv.etcd.store.Failures;
 import io.quorate.kv.etcd.store.SpooledReply;
+import io.quorate.kv.etcd.v3.AuthenticateRequest;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.access.NamespacePrefix;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -64,9 +66,18 @@ final class UnaryCall<Q extends Message> implements CallListener {
     }
 
     private Optional<EtcdException> refusal(Q request) {
-        return service.rule().isEmpty()
-                ? Optional.empty()
-                : call.guard().refusal(service.rule().get(), request);
+        if (service.rule().isPresent()) {
+            return call.guard().refusal(service.rule().get(), request);
+        }
+        // An answer to a made-up token would show whether the namespace in its prefix exists.
+        return !(request instanceof AuthenticateRequest)
+                        && call.caller()
+                                .token()
+                                .map(KvToken::secret)
+                                .flatMap(NamespacePrefix::of)
+                                .isPresent()
+                ? call.guard().refusal((rights, any) -> Optional.empty(), request)
+                : Optional.empty();
     }
 
     private CompletableFuture<? extends Message> serve(Q request) {
@@ -104,15 +115,7 @@ final class UnaryCall<Q extends Message> implements CallListener {
         String problem =
                 "no memory for a reply of %d bytes (server.buffer_bytes_max)"
                         .formatted(reply.getSerializedSize());
-        call.fail(
-                route == Route.WRITE || route == Route.USERS
-                        ? EtcdException.ofServer(
-                                        Code.UNKNOWN,
-                                        "the request has taken effect, but there is " + problem)
-                                .withUnknownOutcome()
-                        : EtcdException.ofServer(
-                                Code.RESOURCE_EXHAUSTED,
-                                problem + ": try again, or read in pages"));
+        call.fail(EtcdException.noRoom(problem, route == Route.WRITE || route == Route.USERS));
     }
 
     @Override

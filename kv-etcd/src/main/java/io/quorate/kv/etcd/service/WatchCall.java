@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.quorate.admin.v1.Grant.Space;
 import io.quorate.kv.etcd.program.KeySpan;
 import io.quorate.kv.etcd.store.EtcdStore;
-import io.quorate.kv.etcd.store.Spool;
+import io.quorate.kv.etcd.store.ReplySpace;
 import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.etcd.store.WatchSink;
 import io.quorate.kv.etcd.store.WatchStream;
@@ -22,20 +22,21 @@ import org.jspecify.annotations.Nullable;
 final class WatchCall extends LongCall implements WatchSink {
 
     private final EtcdStore store;
-    private final Spool spool;
+    private final ReplySpace spool;
     private final AtomicBoolean paused = new AtomicBoolean();
 
     /** Null until the call is admitted. */
     private volatile @Nullable WatchStream stream;
 
-    private WatchCall(Call call, CallGuard guard, LongCalls calls, EtcdStore store, Spool spool) {
+    private WatchCall(
+            Call call, CallGuard guard, LongCalls calls, EtcdStore store, ReplySpace spool) {
         super(call, guard, calls);
         this.store = store;
         this.spool = spool;
     }
 
     static CallListener open(
-            Call call, CallGuard guard, LongCalls calls, EtcdStore store, Spool spool) {
+            Call call, CallGuard guard, LongCalls calls, EtcdStore store, ReplySpace spool) {
         WatchCall watch = new WatchCall(call, guard, calls, store, spool);
         watch.admit(
                 Rule.role(KvRole.MONITOR), WatchRequest.getDefaultInstance(), false, watch::start);

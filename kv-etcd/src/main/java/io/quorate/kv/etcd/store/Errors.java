@@ -15,10 +15,6 @@ final class Errors {
         return EtcdException.ofServer(EtcdException.Code.INVALID_ARGUMENT, text);
     }
 
-    static EtcdException timedOut() {
-        return unavailable("request timed out");
-    }
-
     private static EtcdException unavailable(String text) {
         return EtcdException.ofServer(EtcdException.Code.UNAVAILABLE, text);
     }
@@ -74,14 +70,14 @@ final class Errors {
             case NOT_EMPTY ->
                     precondition("the store has keys or leases; an import needs an empty one");
             case IMPORT_REPLACED -> precondition("another import has replaced this one");
-            case BEHIND -> timedOut();
+            case BEHIND -> EtcdException.timedOut();
             case DENIED -> EtcdException.permissionDenied();
         };
     }
 
     static EtcdException of(ErrorDetail why) {
         if (why.getOutcomeUnknown()) {
-            return timedOut().withUnknownOutcome();
+            return EtcdException.timedOut().withUnknownOutcome();
         }
         if (why.getMessage().contains(Invariant.Violation.class.getName())) {
             return EtcdException.ofServer(EtcdException.Code.INTERNAL, why.getMessage());
@@ -101,7 +97,7 @@ final class Errors {
             case KvErrorCode.PROGRAM_MISSING -> unavailable(why.getMessage());
             case KvErrorCode.INTERNAL ->
                     EtcdException.ofServer(EtcdException.Code.INTERNAL, why.getMessage());
-            default -> timedOut();
+            default -> EtcdException.timedOut();
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.kv.etcd.store;
 
+import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import java.util.concurrent.CompletionException;
 
@@ -95,6 +96,51 @@ public final class EtcdException extends RuntimeException {
 
     public static EtcdException stopped() {
         return ofServer(Code.UNAVAILABLE, "server stopped");
+    }
+
+    public static EtcdException timedOut() {
+        return ofServer(Code.UNAVAILABLE, "request timed out");
+    }
+
+    /**
+     * For a call that certainly has not begun. etcd's Go client repeats even a write after this
+     * text.
+     */
+    public static EtcdException notBegun() {
+        return new EtcdException(Code.UNAVAILABLE, "there is no connection available");
+    }
+
+    public static EtcdException wrongPassword() {
+        return ofServer(
+                Code.INVALID_ARGUMENT, "authentication failed, invalid user ID or password");
+    }
+
+    /** For a caller whose credentials are missing or wrong. */
+    public static EtcdException unknown(KvCaller caller) {
+        if (caller.token().isPresent()) {
+            return ofServer(Code.UNAUTHENTICATED, "invalid auth token");
+        }
+        return caller.certificate().isPresent()
+                ? permissionDenied()
+                : ofServer(Code.INVALID_ARGUMENT, "user name is empty");
+    }
+
+    /**
+     * Ends a stream whose reply finds no memory. Clients resume from the last reply that they have
+     * received.
+     */
+    public static EtcdException tooManyUnreadReplies() {
+        return ofServer(Code.UNAVAILABLE, "too many replies wait to be read");
+    }
+
+    /**
+     * For a call whose only reply cannot be sent for lack of the room that {@code problem} names.
+     */
+    public static EtcdException noRoom(String problem, boolean isWrite) {
+        return isWrite
+                ? ofServer(Code.UNKNOWN, "the request has taken effect, but there is " + problem)
+                        .withUnknownOutcome()
+                : ofServer(Code.RESOURCE_EXHAUSTED, problem + ": try again, or read in pages");
     }
 
     public static EtcdException tooManyRequests() {

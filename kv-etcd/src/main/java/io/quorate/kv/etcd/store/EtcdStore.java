@@ -1,6 +1,5 @@
 package io.quorate.kv.etcd.store;
 
-import io.quorate.api.Settings;
 import io.quorate.kv.etcd.v3.CompactionRequest;
 import io.quorate.kv.etcd.v3.CompactionResponse;
 import io.quorate.kv.etcd.v3.DeleteRangeRequest;
@@ -23,8 +22,8 @@ import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import io.quorate.kv.etcd.v3.TxnResponse;
 import io.quorate.kv.protocol.BufferLimit;
-import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -45,22 +44,23 @@ public interface EtcdStore extends AutoCloseable {
     /** A caller with all rights who never gives up. */
     Sender PATIENT = () -> false;
 
-    /**
-     * Starts the store of a front end on its own threads. {@code settings} has the values of {@link
-     * StoreSettings#ALL}.
-     */
-    static EtcdStore start(FrontEndContext context, Settings settings) {
-        return start(
-                context.node().orElseThrow(),
-                context.budget().buffers(),
-                StoreSettings.of(settings),
-                StoreLoops.onThreads());
-    }
-
     /** Starts a store that uses only the threads and clocks of the given loops. */
     static EtcdStore start(
             KvNode node, BufferLimit buffers, StoreSettings settings, StoreLoops loops) {
-        return new ReplicatedStore(node, buffers, settings, loops);
+        return new ReplicatedStore(node, buffers, settings, loops, NamespaceRouter.DEFAULT);
+    }
+
+    /**
+     * Starts the store of a further namespace. It sleeps while it has no watch and is not used: it
+     * then has no timer, except to compact by age.
+     */
+    static EtcdStore startAsleep(
+            String namespace,
+            KvNode node,
+            BufferLimit buffers,
+            StoreSettings settings,
+            StoreLoops loops) {
+        return new ReplicatedStore(node, buffers, settings, loops, namespace);
     }
 
     /** Whether a transaction has no write in any branch. */
@@ -79,6 +79,11 @@ public interface EtcdStore extends AutoCloseable {
      * the first call has an effect.
      */
     void warmUp();
+
+    /**
+     * Brings the {@link #header} of a sleeping store up to date. Call it before each call. Cheap.
+     */
+    void wake();
 
     CompletableFuture<RangeResponse> range(RangeRequest request, SpooledReply spooled);
 

@@ -28,7 +28,9 @@ import io.quorate.kv.etcd.v3.TxnRequest;
 import io.quorate.kv.etcd.v3.TxnResponse;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,7 +48,7 @@ final class ReplicatedStore implements EtcdStore {
     private final KvNode node;
     private final StoreLoops loops;
     private final int requestBytesMax;
-    private final Revisions revisions = new Revisions();
+    private final Revisions revisions = new Revisions(this::keepTicking);
     private final Routes routes;
     private final KvCalls keys;
     private final LeaseCalls leases;
@@ -57,9 +59,25 @@ final class ReplicatedStore implements EtcdStore {
     private CompletableFuture<?> compaction = CompletableFuture.completedFuture(null);
     private final AtomicLong leaders = new AtomicLong();
     private long ledEpoch;
+    private boolean isCompactionDue;
     private volatile boolean isClosed;
 
-    ReplicatedStore(KvNode node, BufferLimit buffers, StoreSettings settings, StoreLoops loops) {
+    private final boolean maySleep;
+    private final AtomicBoolean isTicking = new AtomicBoolean();
+
+    /** Whether a call has come or the state has changed since the last tick. */
+    private final AtomicBoolean wasUsed = new AtomicBoolean();
+
+    /** Wakes a sleeping store to compact by age. */
+    private volatile Future<?> alarm = CompletableFuture.completedFuture(null);
+
+    ReplicatedStore(
+            KvNode node,
+            BufferLimit buffers,
+            StoreSettings settings,
+            StoreLoops loops,
+            String namespace) {
+        this.maySleep = !namespace.equals(NamespaceRouter.DEFAULT);
         this.node = node;
         this.loops = loops;
         this.requestBytesMax = settings.requestBytesMax();
@@ -82,10 +100,36 @@ final class ReplicatedStore implements EtcdStore {
                 new Watches(
                         loops.watches(), routes, revisions, buffers, settings.progressInterval());
         this.retention = new Retention(settings);
-        revisions.observe(node.status());
+        revisions.observe(node.status(), namespace);
         this.stopListening = node.listen(EtcdProgram.NAME, watches);
-        watches.start();
-        scheduleTick();
+        if (maySleep) {
+            watches.startAsleep();
+            wake();
+        } else {
+            watches.start();
+            scheduleTick();
+        }
+    }
+
+    @Override
+    public void wake() {
+        if (keepTicking()) {
+            revisions.observeEpoch(node.epoch());
+            routes.readRevisions();
+        }
+    }
+
+    /** Returns whether the store was asleep. */
+    private boolean keepTicking() {
+        if (!maySleep) {
+            return false;
+        }
+        wasUsed.set(true);
+        boolean wasAsleep = !isTicking.get() && isTicking.compareAndSet(false, true);
+        if (wasAsleep) {
+            scheduleTick();
+        }
+        return wasAsleep;
     }
 
     private void scheduleTick() {
@@ -96,7 +140,12 @@ final class ReplicatedStore implements EtcdStore {
         if (isClosed) {
             return;
         }
-        scheduleTick();
+        if (wasUsed.getAndSet(false) || !maySleep || isCompactionDue || watches.streamCount() > 0) {
+            scheduleTick();
+        } else {
+            sleep();
+            return;
+        }
         long epoch = node.epoch();
         revisions.observeEpoch(epoch);
         if (epoch != ledEpoch && hasLeader()) {
@@ -105,10 +154,29 @@ final class ReplicatedStore implements EtcdStore {
         }
         long due =
                 retention.due(loops.scans().nanoTime(), revisions.known(), revisions.compacted());
-        if (due > 0 && compaction.isDone() && hasLeader()) {
+        isCompactionDue = due > 0;
+        if (isCompactionDue && compaction.isDone() && hasLeader()) {
             // Another node may compact first, or the call may fail. The next tick checks again.
             LOG.debug("compacting the history before revision {}", due);
             compaction = routes.write(new Request.Compact(due), PATIENT);
+        }
+    }
+
+    private void sleep() {
+        alarm.cancel(false);
+        retention
+                .nextCheckNanos(revisions.known(), revisions.compacted())
+                .ifPresent(
+                        nanos ->
+                                alarm =
+                                        loops.scans()
+                                                .schedule(
+                                                        this::keepTicking,
+                                                        nanos,
+                                                        TimeUnit.NANOSECONDS));
+        isTicking.set(false);
+        if (wasUsed.get()) {
+            keepTicking();
         }
     }
 
@@ -236,6 +304,7 @@ final class ReplicatedStore implements EtcdStore {
     @Override
     public void close() {
         isClosed = true;
+        alarm.cancel(false);
         stopListening.run();
         watches.close();
         routes.close();

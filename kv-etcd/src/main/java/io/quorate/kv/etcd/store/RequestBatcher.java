@@ -94,7 +94,7 @@ final class RequestBatcher {
             inFlight = new ArrayList<>(all.size());
             for (Job job : all) {
                 if (job.sender.hasGivenUp()) {
-                    job.fail(Errors.timedOut());
+                    job.fail(EtcdException.timedOut());
                 } else {
                     inFlight.add(job);
                 }

@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.store;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalLong;
 
 /**
  * Decides when this node compacts the history, by age or by number of revisions. The history may
@@ -42,5 +43,12 @@ final class Retention {
         long target = Math.max(aged, hasTooMany ? revision - revisionsMax : 0);
         // Revision 1 has no earlier history, so an unused store is never compacted.
         return target > Math.max(1, compacted) ? target : 0;
+    }
+
+    /** How soon {@link #due} must be called again if nothing is written; empty if never. */
+    OptionalLong nextCheckNanos(long revision, long compacted) {
+        return ageNanos > 0 && revision > Math.max(1, compacted)
+                ? OptionalLong.of(ageNanos / STEPS)
+                : OptionalLong.empty();
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.kv.etcd.store;
 import io.quorate.api.Bytes;
 import io.quorate.kv.etcd.program.Summary;
 import io.quorate.kv.etcd.v3.ResponseHeader;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.v1.StatusReply;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +28,19 @@ final class Revisions {
             new AtomicReference<>(new Summary(1, 0, 0, 0, 0, 0, false));
     private volatile ResponseHeader identity = ResponseHeader.getDefaultInstance();
 
+    private final Runnable onApplied;
+
+    Revisions() {
+        this(() -> {});
+    }
+
+    /**
+     * @param onApplied runs after each summary of this node's state
+     */
+    Revisions(Runnable onApplied) {
+        this.onApplied = onApplied;
+    }
+
     /** Records the summary from the reply to a write or a linearizable read. */
     void observeLinearizable(Summary summary) {
         observe(summary);
@@ -42,6 +56,7 @@ final class Revisions {
     void observeApplied(Summary summary) {
         observe(summary);
         local.updateAndGet(last -> summary.revision() >= last.revision() ? summary : last);
+        onApplied.run();
     }
 
     private static void raise(AtomicLong highest, long revision) {
@@ -50,9 +65,12 @@ final class Revisions {
         }
     }
 
-    void observe(StatusReply status) {
+    void observe(StatusReply status, String namespace) {
         CRC32C name = new CRC32C();
         Bytes.utf8(status.getCluster()).update(name);
+        if (!namespace.equals(NamespaceRouter.DEFAULT)) {
+            Bytes.utf8("/" + namespace).update(name);
+        }
         identity =
                 ResponseHeader.newBuilder()
                         .setClusterId(name.getValue() + 1)
@@ -61,7 +79,7 @@ final class Revisions {
         observeEpoch(status.getEpoch());
     }
 
-    void observeEpoch(long epoch) {
+    synchronized void observeEpoch(long epoch) {
         identity =
                 identity.toBuilder()
                         .setRaftTerm(Math.max(Math.max(1, identity.getRaftTerm()), epoch))

@@ -245,7 +245,12 @@ final class Routes {
      * Revisions#isConfirmed confirm} them. During an election, it may succeed without that.
      */
     CompletableFuture<Result> refreshRevisions() {
-        return watches.submit(NO_OP).thenCompose(this::confirm);
+        return readRevisions().thenCompose(this::confirm);
+    }
+
+    /** Updates the {@link Revisions} from this node's state, without asking the leader. */
+    CompletableFuture<Result> readRevisions() {
+        return watches.submit(NO_OP);
     }
 
     private CompletableFuture<Result> confirm(Result local) {

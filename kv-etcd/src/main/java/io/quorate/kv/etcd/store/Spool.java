@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * name, so nothing is left of it after a crash. It is never synced, and mostly stays in the page
  * cache. Thread-safe.
  */
-public final class Spool implements AutoCloseable {
+public final class Spool implements ReplySpace, AutoCloseable {
     static final int BLOCK_BYTES = 32 << 10;
 
     /**
@@ -55,9 +55,15 @@ public final class Spool implements AutoCloseable {
         return new Spool(folder, bytesMax, CallLoop.of(thread, System::nanoTime), thread::shutdown);
     }
 
-    /** Begins a reply, which the caller must close. */
+    @Override
     public SpooledReply openReply() {
-        return new SpooledReply(this);
+        return new SpooledReply(this, limit);
+    }
+
+    /** The fair share of a further namespace. */
+    public ReplySpace ofNamespace(String name) {
+        BufferLimit share = limit.ofNamespace(name);
+        return () -> new SpooledReply(this, share);
     }
 
     /** The one thread that may wait for the file. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
+import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.BufferLimit;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +36,8 @@ public final class SpooledList {
         this.field = field;
     }
 
-    int field() {
+    /** The number of the field whose items these are. */
+    public int field() {
         return field;
     }
 
@@ -66,6 +68,11 @@ public final class SpooledList {
         } catch (IOException e) {
             throw Errors.cannotSpool(e);
         }
+    }
+
+    /** Appends a piece of what {@link #bytes} has read from another list. */
+    public void addEncoded(Bytes piece) throws IOException {
+        piece.writeTo(new Appender());
     }
 
     private final class Appender extends OutputStream {
@@ -127,7 +134,7 @@ public final class SpooledList {
     }
 
     /** Reads the encoded items. */
-    InputStream bytes() {
+    public InputStream bytes() {
         return new InputStream() {
             private long position;
 

@@ -15,9 +15,11 @@ import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SpooledReply implements AutoCloseable {
     /** For a caller that needs the whole reply in its message. */
-    public static final SpooledReply NONE = new SpooledReply(null);
+    public static final SpooledReply NONE = new SpooledReply(null, null);
 
     /** The number of the unknown field that holds the index of a list. */
     private static final int MARK = 2_047;
@@ -49,12 +51,14 @@ public final class SpooledReply implements AutoCloseable {
     public record Encoded(InputStream bytes, long size) {}
 
     private final @Nullable Spool spool;
+    private final @Nullable BufferLimit limit;
     private final List<SpooledList> lists = new ArrayList<>(0);
     private BufferLimit.@Nullable Share share;
     private boolean isClosed;
 
-    SpooledReply(@Nullable Spool spool) {
+    SpooledReply(@Nullable Spool spool, @Nullable BufferLimit limit) {
         this.spool = spool;
+        this.limit = limit;
     }
 
     /** The thread on which the lists must be written and read. */
@@ -67,13 +71,13 @@ public final class SpooledReply implements AutoCloseable {
     }
 
     /** Begins a list for the field with this number. Not for {@link #NONE}. */
-    synchronized SpooledList newList(int field) {
+    public synchronized SpooledList newList(int field) {
         Spool file = Objects.requireNonNull(spool);
         if (isClosed) {
-            throw Errors.timedOut();
+            throw EtcdException.timedOut();
         }
         if (share == null) {
-            share = file.limit().open(this::close);
+            share = Objects.requireNonNull(limit).open(this::close);
         }
         SpooledList list = new SpooledList(file, share, field);
         lists.add(list);
@@ -89,6 +93,25 @@ public final class SpooledReply implements AutoCloseable {
 
     public synchronized boolean isEmpty() {
         return lists.isEmpty();
+    }
+
+    /**
+     * All lists in their order, with an empty place for each that the reply's message does not
+     * have. Another reply with the same lists completes a copy of that message.
+     */
+    public synchronized List<Optional<SpooledList>> listsOf(Message message) {
+        Set<SpooledList> used = new HashSet<>();
+        collect(message, used);
+        return lists.stream().map(list -> Optional.of(list).filter(used::contains)).toList();
+    }
+
+    private void collect(Message message, Set<SpooledList> used) {
+        split(message)
+                .ifPresent(
+                        split -> {
+                            split.list().ifPresent(used::add);
+                            split.nested().forEach(inner -> collect(inner, used));
+                        });
     }
 
     /** Splits the reply's message or a part of it; empty if it is complete as it is. */

@@ -56,6 +56,10 @@ final class Watches implements TableListener {
     /** The rows of the run whose summary comes next. Only the applying thread uses it. */
     private @Nullable WrittenEvents written;
 
+    /** Whether the tick runs only while there are streams. */
+    private volatile boolean maySleep;
+
+    private boolean isAsleep = true;
     private boolean isRefreshing;
     private long ticks;
     private long notifiedNanos;
@@ -88,6 +92,19 @@ final class Watches implements TableListener {
      */
     void start() {
         loop.execute(this::tick);
+    }
+
+    /** As {@link #start}, but the tick runs only while there are streams. */
+    void startAsleep() {
+        maySleep = true;
+    }
+
+    private void resumeTicks() {
+        if (isAsleep) {
+            isAsleep = false;
+            notifiedNanos = loop.nanoTime();
+            tick();
+        }
     }
 
     @Override
@@ -135,6 +152,8 @@ final class Watches implements TableListener {
         } else if (!submit(() -> streams.add(stream))) {
             memory.removeStreams(1);
             sink.fail(EtcdException.stopped());
+        } else if (maySleep) {
+            loop.execute(this::resumeTicks);
         }
         return new WatchStream() {
             @Override
@@ -210,6 +229,11 @@ final class Watches implements TableListener {
 
     private void tick() {
         if (isClosed) {
+            return;
+        }
+        if (maySleep && memory.streams() == 0) {
+            isAsleep = true;
+            workIfStarted();
             return;
         }
         loop.schedule(this::tick, TICK_MILLIS, TimeUnit.MILLISECONDS);

@@ -41,22 +41,29 @@ final class ServedNode implements KvNode, AccessControl.Source, RequestMeter.Sou
 
     static final String DENIED = "etcdserver: permission denied";
 
-    final VirtualNode node = new VirtualNode();
+    final VirtualNode node;
     final FakeUsers users = new FakeUsers();
     final RequestMeter meter = new RequestMeter("etcd", RequestMeter.Host.NONE);
-    final EtcdServices services =
-            new EtcdServices(
-                    this,
-                    node.store,
-                    new Spool(() -> Path.of("unused"), 0, node, () -> {}),
-                    "3.5.24",
-                    false);
+    final EtcdServices services;
 
     /** Runs when an export has pinned its state. */
     Runnable afterPin = () -> {};
 
     /** The tenants {@code a} and {@code b} own the keys {@code a/} and {@code b/}. */
     ServedNode() {
+        this(new VirtualNode(), Path.of("unused"), 0);
+    }
+
+    ServedNode(VirtualNode node, Path spoolFolder, long spoolBytes) {
+        this.node = node;
+        this.services =
+                new EtcdServices(
+                        this,
+                        node.store,
+                        new Spool(() -> spoolFolder, spoolBytes, node, () -> {}),
+                        "3.5.24",
+                        false);
+        EtcdServices.describeKeys(this, node.store);
         users.put("root", "admin");
         users.put("a", "", FakeUsers.grant("a/", true, true));
         users.put("b", "", FakeUsers.grant("b/", true, true));

@@ -34,6 +34,7 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.batch.CallLoop;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.v1.QueryReply;
 import io.quorate.kv.v1.QueryRequest;
 import io.quorate.kv.v1.StatusReply;
@@ -98,10 +99,16 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     }
 
     VirtualNode(StoreSettings settings, long bufferBytes) {
+        this(settings, bufferBytes, NamespaceRouter.DEFAULT);
+    }
+
+    VirtualNode(StoreSettings settings, long bufferBytes, String namespace) {
         this.buffers = new BufferLimit(bufferBytes, this::nanoTime);
+        StoreLoops loops = new StoreLoops(this, this, this, () -> {});
         this.store =
-                EtcdStore.start(
-                        this, buffers, settings, new StoreLoops(this, this, this, () -> {}));
+                namespace.equals(NamespaceRouter.DEFAULT)
+                        ? EtcdStore.start(this, buffers, settings, loops)
+                        : EtcdStore.startAsleep(namespace, this, buffers, settings, loops.lend());
     }
 
     static ByteString text(String text) {
@@ -184,6 +191,11 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
         } catch (CompletionException e) {
             throw EtcdException.of(e);
         }
+    }
+
+    /** How many tasks wait for their time. */
+    long timerCount() {
+        return timers.stream().filter(timer -> !timer.task().isCancelled()).count();
     }
 
     /** Runs all tasks that are due. */

@@ -1,0 +1,100 @@
+package io.quorate.kv.etcd;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.etcd.relay.Relay;
+import io.quorate.kv.etcd.service.Destination;
+import io.quorate.kv.etcd.service.EtcdServices;
+import io.quorate.kv.etcd.store.ReplySpace;
+import io.quorate.kv.etcd.store.Spool;
+import io.quorate.kv.etcd.v3.AuthenticateRequest;
+import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The namespaces as one front end sees them: it serves some from replicas, and relays the calls of
+ * the others. Thread-safe.
+ */
+final class Namespaces {
+
+    private final EtcdServices ofDefault;
+    private final ClientBudget budget;
+    private final Spool spool;
+    private final Optional<NamespaceRouter> router;
+    private final Relay relay;
+    private final Map<String, ServedNamespace> served = new ConcurrentHashMap<>();
+    private volatile boolean isStopping;
+
+    Namespaces(
+            EtcdServices ofDefault,
+            ClientBudget budget,
+            Spool spool,
+            Optional<NamespaceRouter> router) {
+        this.ofDefault = ofDefault;
+        this.budget = budget;
+        this.spool = spool;
+        this.router = router;
+        this.relay = new Relay(ofDefault);
+    }
+
+    EtcdServices ofDefault() {
+        return ofDefault;
+    }
+
+    Relay relay() {
+        return relay;
+    }
+
+    ReplySpace spoolOf(String name) {
+        return spool.ofNamespace(name);
+    }
+
+    String nameOf(KvCaller caller) {
+        return router.isEmpty() ? NamespaceRouter.DEFAULT : router.get().namespaceOf(caller);
+    }
+
+    String nameOf(AuthenticateRequest login) {
+        return router.isEmpty()
+                ? NamespaceRouter.DEFAULT
+                : router.get().namespaceOfLogin(login.getName(), Bytes.utf8(login.getPassword()));
+    }
+
+    Destination destinationOf(String name) {
+        if (name.equals(NamespaceRouter.DEFAULT)) {
+            return ofDefault;
+        }
+        Destination replica = served.get(name);
+        return replica != null
+                ? replica
+                : relay.to(router.orElseThrow(), name, budgetOf(name).buffers(), spoolOf(name));
+    }
+
+    ClientBudget budgetOf(String name) {
+        return name.equals(NamespaceRouter.DEFAULT) ? budget : budget.ofNamespace(name);
+    }
+
+    void add(String name, ServedNamespace namespace) {
+        served.put(name, namespace);
+    }
+
+    void remove(String name, ServedNamespace namespace) {
+        served.remove(name, namespace);
+    }
+
+    List<ServedNamespace> served() {
+        return List.copyOf(served.values());
+    }
+
+    /** The node is about to stop, so clients of all namespaces should go to another. */
+    void tellNotServing() {
+        isStopping = true;
+    }
+
+    boolean isStopping() {
+        return isStopping;
+    }
+}
