@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.AttributeKey;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ConnectionLimit;
 import java.util.Optional;
 
@@ -41,5 +42,15 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
      */
     static ConnectionLimit.Permit permit(Channel channel) {
         return channel.attr(PERMIT).get();
+    }
+
+    /** Whether a connection was accepted here, and so has a {@link #permit}. */
+    static boolean isSocket(Channel channel) {
+        return channel.hasAttr(PERMIT);
+    }
+
+    /** Counts a socket for a namespace. Returns false if that has its share already. */
+    static boolean countFor(ClientBudget namespace, Channel channel) {
+        return !isSocket(channel) || namespace.admit(permit(channel));
     }
 }

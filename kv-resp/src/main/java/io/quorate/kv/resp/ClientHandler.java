@@ -1,7 +1,5 @@
 package io.quorate.kv.resp;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -9,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -25,6 +24,8 @@ abstract class ClientHandler extends ChannelInboundHandlerAdapter {
     /** How long a client may stay idle without authenticating, or leave its replies unread. */
     static final long STALL_SECONDS = 60;
 
+    static final Bytes TOO_MANY_CLIENTS = Bytes.utf8("-ERR max number of clients reached\r\n");
+
     enum Event {
         /** Fired every second, to enforce the timeouts. */
         CHECK_IDLE,
@@ -34,8 +35,7 @@ abstract class ClientHandler extends ChannelInboundHandlerAdapter {
 
     /** Sends the error for too many connections, and closes the connection. */
     static void refuse(Channel channel) {
-        channel.writeAndFlush(
-                        Unpooled.copiedBuffer("-ERR max number of clients reached\r\n", ISO_8859_1))
+        channel.writeAndFlush(Unpooled.wrappedBuffer(TOO_MANY_CLIENTS.toByteArray()))
                 .addListener(ChannelFutureListener.CLOSE);
     }
 

@@ -8,7 +8,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.quorate.api.Bytes;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.protocol.BufferLimit;
-import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.Overload;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Pipeline;
@@ -87,15 +87,15 @@ final class Connection extends ClientHandler implements Client.Link {
     private boolean inputEnded;
     private boolean ended;
 
-    Connection(Client client, Connections.Loop loop, FrontEndLimits limits, Memory shared) {
+    Connection(Client client, Connections.Loop loop, ClientBudget budget, Memory shared) {
         this.client = client;
         this.channel = client.channel();
-        this.unreadBytesMax = limits.unreadBytesMax();
+        this.unreadBytesMax = budget.limits().unreadBytesMax();
         Runnable evict = () -> channel.eventLoop().execute(this::evictIfIdle);
         this.memory = shared.buffers().open(evict);
         this.largeReplies = shared.largeReplies().open(evict);
         this.queuedRequests = shared.pipelines().open(evict);
-        this.input = new RequestReader(client, memory, queuedRequests);
+        this.input = new RequestReader(client, budget, memory, queuedRequests);
         this.pipeline = new Pipeline(loop.batchers(), this);
         client.attach(this, new Subscriber(loop.subscriptions(), this), loop.tracked());
     }

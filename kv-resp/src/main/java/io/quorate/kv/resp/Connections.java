@@ -50,10 +50,8 @@ final class Connections {
 
     private final Enrolment enrolment;
 
-    /**
-     * The limit of a further namespace's clients. Those of {@code default} count as sockets only.
-     */
-    private final Optional<ConnectionLimit.Port> limit;
+    /** Counts the clients that other nodes relay; empty for {@code default}, which has none. */
+    private final Optional<ConnectionLimit.Port> relayed;
 
     private boolean isClosed;
 
@@ -63,7 +61,7 @@ final class Connections {
                 node,
                 budget,
                 loopOfWaiters,
-                new Memory(
+                Memory.of(
                         budget.buffers(),
                         node.callLimits(),
                         () -> loopOfWaiters.ticker().nanoTime()),
@@ -74,7 +72,7 @@ final class Connections {
     /**
      * Starts listening for the program's events. Blocking commands run on the given event loop.
      *
-     * @param limit empty for {@code default}. Any other namespace has no timer while it is idle
+     * @param relayed empty for {@code default}. Any other namespace has no timer while it is idle
      */
     Connections(
             KvNode node,
@@ -82,11 +80,11 @@ final class Connections {
             EventExecutor loopOfWaiters,
             Memory memory,
             Transfers transfers,
-            Optional<ConnectionLimit.Port> limit) {
+            Optional<ConnectionLimit.Port> relayed) {
         this.node = node;
         this.budget = budget;
         this.memory = memory;
-        this.limit = limit;
+        this.relayed = relayed;
         this.gate = new LargeGate(memory::hasRoomForLargeReply);
 
         Batchers batchers = Batchers.settling(node, loopOfWaiters, gate);
@@ -101,10 +99,10 @@ final class Connections {
                         waiters,
                         new Tracking(budget.buffers().bytesMax() / 2),
                         transfers);
-        if (limit.isPresent()) {
+        if (relayed.isPresent()) {
             listeners.add(node.listen(RespProgram.NAME, new EnrolmentEvents(enrolment)));
         }
-        enrolment.start(List.of(counts, waiters), limit.isPresent());
+        enrolment.start(List.of(counts, waiters), relayed.isPresent());
         listen(loopOfWaiters, waiters);
         listeners.add(node.listen(RespProgram.NAME, server.statistics()));
     }
@@ -140,23 +138,32 @@ final class Connections {
             channel.close();
             return Optional.empty();
         }
-        Optional<ConnectionLimit.Permit> permit = limit.flatMap(port -> port.accept(() -> {}));
-        Optional<Client> client =
-                limit.isEmpty() || permit.filter(ConnectionLimit.Permit::admit).isPresent()
-                        ? server.admit(channel, arrival)
-                        : Optional.empty();
-        if (client.isEmpty()) {
-            permit.ifPresent(ConnectionLimit.Permit::release);
+        Optional<Client> client = server.admit(channel, arrival);
+        if (client.isEmpty() || !count(client.get())) {
             refuse(channel);
             return Optional.empty();
         }
-        permit.ifPresent(held -> client.get().stay().whenEnded().thenRun(held::release));
         return Optional.of(
                 new Connection(
                         client.get(),
                         loops.computeIfAbsent(executor, this::addLoop),
-                        budget.limits(),
+                        budget,
                         memory));
+    }
+
+    /**
+     * Counts a client for a further namespace, if that has room. One of {@code default} may yet log
+     * in elsewhere, so its {@link RequestReader} counts it.
+     */
+    private boolean count(Client client) {
+        if (relayed.isEmpty()) {
+            return true;
+        } else if (AcceptedConnections.isSocket(client.channel())) {
+            return AcceptedConnections.countFor(budget, client.channel());
+        }
+        Optional<ConnectionLimit.Permit> permit = relayed.get().accept(() -> {});
+        permit.ifPresent(held -> client.stay().whenEnded().thenRun(held::release));
+        return permit.filter(ConnectionLimit.Permit::admit).isPresent();
     }
 
     void refuse(Channel channel) {
@@ -181,7 +188,7 @@ final class Connections {
 
     /** Closes the connections that hold up large commands by not reading. Call it every second. */
     void evictStalled() {
-        memory.largeReplies().evictStalled();
+        memory.allLargeReplies().evictStalled();
     }
 
     /** Ends the clients after their accepted requests, and waits a bounded time for that. */

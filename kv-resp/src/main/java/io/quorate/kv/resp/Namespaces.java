@@ -3,7 +3,6 @@ package io.quorate.kv.resp;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvCaller;
@@ -36,9 +35,7 @@ final class Namespaces implements Transfers {
     private final Mode mode;
     private final Memory memory;
 
-    /** The bytes on their way through relays, which belong to no namespace of this node. */
-    private final BufferLimit relayed;
-
+    private final ClientBudget ofNode;
     private final Connections first;
     private final Map<String, Connections> added = new ConcurrentHashMap<>();
     private final OpenChannels tunnels = new OpenChannels();
@@ -47,8 +44,8 @@ final class Namespaces implements Transfers {
         this.router = NamespaceRouter.of(node);
         this.threads = threads;
         this.mode = Mode.of(node.settings(new RespFrontEndProvider()));
-        this.memory = new Memory(budget.buffers(), node.callLimits(), System::nanoTime);
-        this.relayed = new BufferLimit(budget.buffers().bytesMax() / 2, System::nanoTime);
+        this.memory = Memory.of(budget.buffers(), node.callLimits(), System::nanoTime);
+        this.ofNode = budget;
         this.first = new Connections(node, budget, threads.next(), memory, this, Optional.empty());
         first.server().mode(mode);
     }
@@ -70,7 +67,7 @@ final class Namespaces implements Transfers {
                         context.node().orElseThrow(),
                         budget,
                         threads.next(),
-                        memory.with(budget.buffers()),
+                        memory.ofNamespace(name, budget.buffers()),
                         this,
                         Optional.of(budget.addPort()));
         connections.server().mode(mode);
@@ -118,15 +115,9 @@ final class Namespaces implements Transfers {
                                 .relay(arrival.namespace(), RespProgram.NAME, Callers.of(channel));
                 input.passTo(
                         channel,
-                        new Relay(channel, arrival, new TunnelChannel(tunnel), relayed, this));
+                        new Relay(channel, arrival, new TunnelChannel(tunnel), ofNode, this));
             }
         }
-    }
-
-    /** Closes the connections that hold up others by not reading. Call it every second. */
-    void evictStalled() {
-        first.evictStalled();
-        relayed.evictStalled();
     }
 
     void awaitWaiters(Grace grace) {

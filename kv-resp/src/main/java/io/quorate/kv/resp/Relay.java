@@ -9,6 +9,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.resp.command.Arrival;
 import io.quorate.kv.resp.command.Transfers;
@@ -23,12 +24,17 @@ import io.quorate.kv.v1.ErrorDetail;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Passes the bytes of a connection to a replica of its namespace at another node, and back. It
  * reads from each side only while the other takes more.
  */
 final class Relay extends ClientHandler {
+
+    /** What the router tells a stranger, and what it tells an operator. */
+    private static final Set<String> OF_UNKNOWN_NAMESPACE =
+            Set.of(KvErrorCode.UNAUTHENTICATED, KvErrorCode.INVALID_OPERATION);
 
     private enum State {
         /** No replica has accepted the connection yet, so nothing of it has run. */
@@ -41,7 +47,7 @@ final class Relay extends ClientHandler {
 
     private final Channel client;
     private final TunnelChannel tunnel;
-    private final BufferLimit.Share memory;
+    private final ClientBudget ofNode;
     private final Transfers transfers;
 
     /** The input that was not sent. */
@@ -50,6 +56,7 @@ final class Relay extends ClientHandler {
     /** The input that came back, and precedes {@link #held}. */
     private final List<ByteBuf> returned = new ArrayList<>();
 
+    private BufferLimit.Share memory;
     private Arrival arrival;
     private State state = State.OPENING;
     private boolean inputEnded;
@@ -61,12 +68,13 @@ final class Relay extends ClientHandler {
             Channel client,
             Arrival arrival,
             TunnelChannel tunnel,
-            BufferLimit buffers,
+            ClientBudget ofNode,
             Transfers transfers) {
         this.client = client;
         this.arrival = arrival;
         this.tunnel = tunnel;
-        this.memory = buffers.open(client::close);
+        this.ofNode = ofNode;
+        this.memory = ofNode.buffers().open(client::close);
         this.transfers = transfers;
     }
 
@@ -156,9 +164,19 @@ final class Relay extends ClientHandler {
         }
     }
 
+    /** The namespace is now known to exist, so the connection counts for it. */
     private void onAccepted() {
+        ClientBudget budget = ofNode.ofNamespace(arrival.namespace());
+        if (!AcceptedConnections.countFor(budget, client)) {
+            reply(Unpooled.wrappedBuffer(TOO_MANY_CLIENTS.toByteArray()));
+            end();
+            return;
+        }
+        List<ByteBuf> input = take(held);
+        memory.close();
+        memory = budget.buffers().open(client::close);
         state = State.OPEN;
-        for (ByteBuf bytes : take(held)) {
+        for (ByteBuf bytes : input) {
             send(bytes, tunnel);
         }
         if (inputEnded) {
@@ -189,7 +207,7 @@ final class Relay extends ClientHandler {
     private void onUnserved() {
         ErrorDetail why = tunnel.failure().map(KvFailure::detail).orElse(null);
         if (why != null
-                && why.getCode().equals(KvErrorCode.UNAUTHENTICATED)
+                && OF_UNKNOWN_NAMESPACE.contains(why.getCode())
                 && arrival.reason() == Arrival.Reason.LOGIN) {
             leave(arrival.asUnknown());
             return;

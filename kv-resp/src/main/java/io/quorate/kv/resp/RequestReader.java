@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.Overload;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Pipeline;
@@ -43,7 +44,10 @@ final class RequestReader {
     private static final Set<String> SUBSCRIBER_CONTROL =
             Set.of("ping", "unsubscribe", "punsubscribe", "sunsubscribe");
 
+    private static final Set<String> LOGINS = Set.of("auth", "hello");
+
     private final Client client;
+    private final ClientBudget budget;
     private final BufferLimit.Share memory;
     private final RequestDecoder decoder;
     private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
@@ -55,8 +59,14 @@ final class RequestReader {
     private boolean discards;
     private boolean exhausted = true;
     private boolean authenticated;
+    private boolean isCounted;
 
-    RequestReader(Client client, BufferLimit.Share memory, BufferLimit.Share queuedMemory) {
+    RequestReader(
+            Client client,
+            ClientBudget budget,
+            BufferLimit.Share memory,
+            BufferLimit.Share queuedMemory) {
+        this.budget = budget;
         this.queuedMemory = queuedMemory;
         this.memory = memory;
         this.client = client;
@@ -164,6 +174,14 @@ final class RequestReader {
         try {
             authenticated = client.isAuthenticated();
             Request request = decoder.next(bytes, authenticated);
+            if (!isCounted && request != null && !LOGINS.contains(request.word(0))) {
+                isCounted = true;
+                if (!AcceptedConnections.countFor(budget, client.channel())) {
+                    client.server().statistics().countRejectedConnection();
+                    client.quit();
+                    return Job.answered(ClientHandler.TOO_MANY_CLIENTS);
+                }
+            }
             return lacksMemory
                     ? handleWithoutMemory(request)
                     : request == null ? null : client.handle(request);

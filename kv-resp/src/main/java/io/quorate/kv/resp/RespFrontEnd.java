@@ -64,7 +64,7 @@ final class RespFrontEnd implements SharedFrontEnd {
         }
         threads.scheduleWithFixedDelay(
                 () -> channels().forEach(OpenChannels::checkIdle), 1, 1, TimeUnit.SECONDS);
-        threads.scheduleWithFixedDelay(namespaces::evictStalled, 1, 1, TimeUnit.SECONDS);
+        threads.scheduleWithFixedDelay(namespaces.first()::evictStalled, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Opens the shared port, or that of an owner. */

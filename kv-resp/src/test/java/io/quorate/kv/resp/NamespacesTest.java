@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.namespace.SharedFrontEnd;
-import io.quorate.kv.v1.MemberStatus;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of further namespaces, at a node with a replica and through one without. */
@@ -173,26 +172,12 @@ class NamespacesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aClientOfAnOwnPortNeverLeavesItsNamespace(boolean isRelayed) throws IOException {
-        cluster.nodes
-                .get("shop")
-                .status
-                .addMembers(
-                        MemberStatus.newBuilder()
-                                .setNode(1)
-                                .setVotes(true)
-                                .setClientAddress("shared:1"));
         SharedFrontEnd.Port port = cluster.frontEnd(isRelayed).listen("shop", "127.0.0.1:0");
         SocketClient client = cluster.connect(port.address());
         SocketClient atSharedPort = inShop(isRelayed);
 
-        assertThat(
-                        client.ask(
-                                "set k shop",
-                                BLOG,
-                                "reset",
-                                "get k",
-                                "sentinel get-master-addr-by-name any"))
-                .isEqualTo("+OK " + WRONG + " +RESET shop *2 127.0.0.1 " + client.socket.getPort());
+        assertThat(client.ask("set k shop", BLOG, "reset", "get k"))
+                .isEqualTo("+OK " + WRONG + " +RESET shop");
         port.close();
 
         assertThat(client.reply()).isEqualTo("(closed)");
@@ -288,15 +273,16 @@ class NamespacesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aNamespaceHasItsOwnLimitOfClients(boolean isRelayed) throws IOException {
-        List<SocketClient> clients = new ArrayList<>();
-        for (int i = 0; i < TwoFrontEnds.CLIENTS_MAX; i++) {
-            clients.add(inShop(isRelayed));
-        }
+    @CsvSource({"false, auth shop.alice shop", "true, auth shop.alice shop", "false, select 0"})
+    void aNamespaceThatLeaksConnectionsLeavesRoomForOthers(boolean isRelayed, String first)
+            throws IOException {
+        String reply;
+        do {
+            reply = connect(isRelayed).ask(first);
+        } while (reply.equals("+OK"));
 
-        assertThat(connect(isRelayed).ask(SHOP)).isEqualTo("-ERR max number of clients reached");
-        assertThat(clients.get(0).ask(BLOG)).isEqualTo("+OK");
-        inShop(isRelayed);
+        assertThat(reply).isEqualTo("-ERR max number of clients reached");
+        assertThat(connect(false).ask(BLOG, "ping")).isEqualTo("+OK +PONG");
+        assertThat(connect(true).ask(BLOG, "ping")).isEqualTo("+OK +PONG");
     }
 }

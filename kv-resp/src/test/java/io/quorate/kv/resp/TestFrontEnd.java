@@ -74,7 +74,7 @@ public final class TestFrontEnd {
                         node,
                         budget,
                         loop.eventLoop(),
-                        new Memory(buffers, node.callLimits(), loop.eventLoop().ticker()::nanoTime),
+                        Memory.of(buffers, node.callLimits(), loop.eventLoop().ticker()::nanoTime),
                         Transfers.NONE,
                         isFurther ? Optional.of(budget.addPort()) : Optional.empty());
     }

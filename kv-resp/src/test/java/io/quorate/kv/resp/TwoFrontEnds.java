@@ -32,7 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
 
-    static final int CLIENTS_MAX = 4;
+    static final int CONNECTIONS_MAX = 30;
 
     /** The replicas' ends of all tunnels. */
     final List<FakeTunnel> tunnels = new CopyOnWriteArrayList<>();
@@ -41,6 +41,7 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
     final Map<String, FakeNode> nodes = new ConcurrentHashMap<>();
     final SharedFrontEnd holder;
     final SharedFrontEnd relay;
+    private final ClientBudget ofHolder = newBudget();
     private final List<SocketClient> clients = new ArrayList<>();
 
     private final class Routed extends NodeWithUsers implements NamespaceRouter.Source {
@@ -68,13 +69,19 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
 
     TwoFrontEnds() {
         FakeNode first = new Routed(DEFAULT);
-        this.holder = new RespFrontEnd(context(first, 100), first);
-        this.relay = new RespFrontEnd(context(first, 100), first);
+        this.holder = new RespFrontEnd(context(first, ofHolder), first);
+        this.relay = new RespFrontEnd(context(first, newBudget()), first);
         add("shop");
         add("blog");
     }
 
-    private static FrontEndContext context(KvNode node, int connectionsMax) {
+    private static ClientBudget newBudget() {
+        return ClientBudget.of(
+                new FrontEndLimits(
+                        CONNECTIONS_MAX, 100, 1 << 20, 256 << 20, Duration.ZERO, Duration.ZERO));
+    }
+
+    private static FrontEndContext context(KvNode node, ClientBudget budget) {
         return new FrontEndContext(
                 "127.0.0.1:0",
                 Optional.empty(),
@@ -83,14 +90,7 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
                 (caller, method) -> node.service(),
                 false,
                 Optional.of(node),
-                ClientBudget.of(
-                        new FrontEndLimits(
-                                connectionsMax,
-                                100,
-                                1 << 20,
-                                256 << 20,
-                                Duration.ZERO,
-                                Duration.ZERO)));
+                budget);
     }
 
     void add(String namespace) {
@@ -98,7 +98,9 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
                 namespace,
                 holder.add(
                         namespace,
-                        context(nodes.computeIfAbsent(namespace, Routed::new), CLIENTS_MAX)));
+                        context(
+                                nodes.computeIfAbsent(namespace, Routed::new),
+                                ofHolder.ofNamespace(namespace))));
     }
 
     SharedFrontEnd frontEnd(boolean isRelayed) {

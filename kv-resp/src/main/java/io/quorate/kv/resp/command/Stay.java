@@ -45,10 +45,6 @@ public final class Stay {
         return ended;
     }
 
-    boolean isAtOwnPort() {
-        return arrival.reason() == Arrival.Reason.OWN_PORT;
-    }
-
     boolean needsLogin() {
         return arrival.reason() == Arrival.Reason.LOGIN
                 || arrival.reason() == Arrival.Reason.UNKNOWN_LOGIN;
@@ -60,7 +56,7 @@ public final class Stay {
         hasSeenLogin = true;
         if (hasBroughtClient && arrival.reason() == Arrival.Reason.UNKNOWN_LOGIN) {
             return Optional.of(refuse(user, password));
-        } else if (hasBroughtClient || isAtOwnPort()) {
+        } else if (hasBroughtClient || arrival.reason() == Arrival.Reason.OWN_PORT) {
             return Optional.empty();
         }
         String namespace = client.server().transfers().namespaceOfLogin(user, password);

@@ -38,11 +38,7 @@ record Topology(
     static Topology of(Client client) {
         StatusReply status = client.server().node().status();
         Map<Integer, Node> known = new TreeMap<>();
-        // The members' addresses are shared ports, where a client of an own port would be in
-        // another namespace.
-        List<MemberStatus> reachable =
-                client.stay().isAtOwnPort() ? List.of() : status.getMembersList();
-        for (MemberStatus member : reachable) {
+        for (MemberStatus member : status.getMembersList()) {
             HostPort.findLenient(member.getClientAddress())
                     .ifPresent(
                             at ->
