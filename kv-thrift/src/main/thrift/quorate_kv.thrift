@@ -701,7 +701,7 @@ struct TopKeySize {
 
 // Each function takes the call's timeout in milliseconds (0 for none), and the caller's token. The
 // token is needed only if the node authenticates callers and the caller has presented no
-// certificate.
+// certificate. To name a namespace, use the multiplexed protocol, with it as the service's name.
 service KvService {
   WriteReply write(1: WriteRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)

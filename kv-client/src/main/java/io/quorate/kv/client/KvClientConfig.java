@@ -105,9 +105,26 @@ public record KvClientConfig(
         return as(security.showing(token));
     }
 
-    /** Returns a copy with other security settings. */
+    /**
+     * Returns a copy whose calls are for a namespace. A namespace's own tokens and ports need none.
+     *
+     * @throws IllegalArgumentException if no namespace can have this name
+     */
+    public KvClientConfig inNamespace(String name) {
+        return as(security.inNamespace(name));
+    }
+
+    /** Returns a copy with other security settings. It keeps the namespace unless they name one. */
     public KvClientConfig as(KvSecurity other) {
-        return new KvClientConfig(endpoints, timeout, followLeader, protocol, other, retryPolicy);
+        return new KvClientConfig(
+                endpoints,
+                timeout,
+                followLeader,
+                protocol,
+                other.namespace().isPresent()
+                        ? other
+                        : security.namespace().map(other::inNamespace).orElse(other),
+                retryPolicy);
     }
 
     /** Returns a copy with another retry policy. */

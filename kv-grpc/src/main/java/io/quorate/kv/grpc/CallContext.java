@@ -63,9 +63,9 @@ public final class CallContext implements ServerInterceptor {
                     KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node is shutting down", false);
             return refuse(call, stopping.detail());
         }
-        if (CallHeaders.namesGroup(headers)) {
-            String problem = "this is a key-value server, which has no groups: leave out --group";
-            KvFailure wrong = KvFailure.answer(KvErrorCode.INVALID_OPERATION, problem, false);
+        Optional<String> problem = problem(call.getMethodDescriptor(), headers);
+        if (problem.isPresent()) {
+            KvFailure wrong = KvFailure.answer(KvErrorCode.INVALID_OPERATION, problem.get(), false);
             return refuse(call, wrong.detail());
         }
         ServedConnection connection = call.getAttributes().get(ServedConnection.KEY);
@@ -87,7 +87,8 @@ public final class CallContext implements ServerInterceptor {
                         Optional.ofNullable(Context.current().getDeadline())
                                 .map(deadline -> deadline.timeRemaining(TimeUnit.NANOSECONDS))
                                 .map(Duration::ofNanos),
-                        CallHeaders.history(headers));
+                        CallHeaders.history(headers),
+                        CallHeaders.namespace(headers));
         return memory.guard(
                 Contexts.interceptCall(
                         Context.current().withValues(CALLER, caller, CONNECTION, connection),
@@ -96,12 +97,23 @@ public final class CallContext implements ServerInterceptor {
                         next));
     }
 
+    private static Optional<String> problem(MethodDescriptor<?, ?> method, Metadata headers) {
+        if (CallHeaders.namesGroup(headers)) {
+            return Optional.of(
+                    "this is a key-value server, which has no groups: leave out --group");
+        }
+        return NamespaceMethods.needsNamespace(method) && CallHeaders.namespace(headers).isEmpty()
+                ? Optional.of(
+                        "the header quorate-namespace is missing; a proxy may have removed it")
+                : Optional.empty();
+    }
+
     /**
      * Whether a method is a status or health check. These are served even on connections beyond the
      * connection limit, so that operators can see the problem.
      */
     private static boolean isProbe(MethodDescriptor<?, ?> method) {
-        String name = method.getFullMethodName();
+        String name = NamespaceMethods.plainName(method);
         return name.equals(GrpcMethods.of(KvMethod.STATUS).getFullMethodName())
                 || name.equals(HealthGrpc.getCheckMethod().getFullMethodName());
     }

@@ -10,13 +10,15 @@ import java.util.Optional;
 /**
  * The headers of each call: a bearer token in {@code authorization}, and {@code quorate-forwarded}
  * if the node must not forward the call, because the sender is itself a forwarding node or follows
- * redirects to the leader. A node also names its history, in {@code quorate-history}.
+ * redirects to the leader. A node also names its history, in {@code quorate-history}, and a client
+ * may name a namespace, in {@code quorate-namespace}.
  */
 final class CallHeaders {
 
     private static final Metadata.Key<String> AUTHORIZATION = key(Headers.AUTHORIZATION);
     private static final Metadata.Key<String> FORWARDED = key("quorate-forwarded");
     private static final Metadata.Key<String> HISTORY = key("quorate-history");
+    private static final Metadata.Key<String> NAMESPACE = key("quorate-namespace");
     private static final Metadata.Key<String> GROUP = key(Recipient.GROUP_HEADER);
 
     private CallHeaders() {}
@@ -30,6 +32,7 @@ final class CallHeaders {
             headers.put(FORWARDED, "1");
         }
         security.history().ifPresent(id -> headers.put(HISTORY, id));
+        security.namespace().ifPresent(name -> headers.put(NAMESPACE, name));
         security.recipient().headers().forEach((name, value) -> headers.put(key(name), value));
         return headers;
     }
@@ -49,6 +52,10 @@ final class CallHeaders {
 
     static boolean isForwarded(Metadata headers) {
         return headers.containsKey(FORWARDED);
+    }
+
+    static Optional<String> namespace(Metadata headers) {
+        return Optional.ofNullable(headers.get(NAMESPACE));
     }
 
     static Optional<String> history(Metadata headers) {

@@ -90,7 +90,7 @@ final class GrpcConnection implements KvConnection {
         this.channel = channel;
         this.calls =
                 ClientInterceptors.intercept(
-                        channel,
+                        NamespaceMethods.forHeaders(channel, headers),
                         GrpcConnection::newCall,
                         MetadataUtils.newAttachHeadersInterceptor(headers));
     }

@@ -116,6 +116,10 @@ final class GrpcErrors {
     }
 
     /** The detail in a failure's trailers, if it is present and can be parsed. */
+    static boolean hasDetail(Metadata trailers) {
+        return trailers.containsKey(KEY);
+    }
+
     private static Optional<ErrorDetail> of(Throwable failure) {
         @Nullable Metadata trailers = Status.trailersFromThrowable(failure);
         byte[] bytes = trailers == null ? null : trailers.get(KEY);

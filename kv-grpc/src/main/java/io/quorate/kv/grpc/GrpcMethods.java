@@ -39,7 +39,7 @@ final class GrpcMethods {
 
     /** Whether a method is for operators or other nodes. */
     static boolean isPrivileged(MethodDescriptor<?, ?> method) {
-        return PRIVILEGED.contains(method.getFullMethodName());
+        return PRIVILEGED.contains(NamespaceMethods.plainName(method));
     }
 
     private static <Q extends Message, A extends Message> MethodDescriptor<Q, A> create(

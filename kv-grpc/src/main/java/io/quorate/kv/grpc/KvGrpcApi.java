@@ -38,7 +38,7 @@ final class KvGrpcApi implements GrpcApi {
         if (context.administers()) {
             services.add(definition(GrpcMethods.ADMIN_SERVICE, KvMethod.administration()));
         }
-        return services;
+        return services.stream().map(NamespaceMethods::addTo).toList();
     }
 
     private ServerServiceDefinition definition(String name, List<KvMethod<?, ?>> methods) {

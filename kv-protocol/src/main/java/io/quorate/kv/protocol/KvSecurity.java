@@ -3,6 +3,7 @@ package io.quorate.kv.protocol;
 import io.quorate.admin.wire.Recipient;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
+import io.quorate.kv.protocol.access.NamespacePrefix;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -18,6 +19,8 @@ import java.util.OptionalInt;
  * @param history if the client is a node, the ID of its history; a node of another one then refuses
  *     the calls
  * @param recipient whom the calls are for, at the admin port of an application
+ * @param namespace the namespace that the calls are for; empty for that of the credentials or the
+ *     port
  */
 public record KvSecurity(
         Optional<KvTls> tls,
@@ -25,11 +28,19 @@ public record KvSecurity(
         boolean plainTokens,
         boolean forwards,
         Optional<String> history,
-        Recipient recipient) {
+        Recipient recipient,
+        Optional<String> namespace) {
 
     /** Neither TLS nor a token. */
     public static final KvSecurity NONE =
             new KvSecurity(Optional.empty(), Optional.empty(), false, false);
+
+    public KvSecurity {
+        if (namespace.isPresent() && !NamespacePrefix.isName(namespace.get())) {
+            throw new IllegalArgumentException(
+                    "the name of a namespace has 1 to 63 lower case letters, digits and -, with no - at either end");
+        }
+    }
 
     /** Creates the security of a client that is not a node. */
     public KvSecurity(
@@ -44,7 +55,17 @@ public record KvSecurity(
             boolean plainTokens,
             boolean forwards,
             Optional<String> history) {
-        this(tls, token, plainTokens, forwards, history, Recipient.ENDPOINT);
+        this(tls, token, plainTokens, forwards, history, Recipient.ENDPOINT, Optional.empty());
+    }
+
+    /**
+     * Returns a copy whose calls are for this namespace. A node that does not have it refuses them.
+     *
+     * @throws IllegalArgumentException if no namespace can have this name
+     */
+    public KvSecurity inNamespace(String name) {
+        return new KvSecurity(
+                tls, token, plainTokens, forwards, history, recipient, Optional.of(name));
     }
 
     /** Returns a copy whose calls are for this group of a {@code ReplicaNode}. */
@@ -61,28 +82,29 @@ public record KvSecurity(
     }
 
     private KvSecurity to(Recipient other) {
-        return new KvSecurity(tls, token, plainTokens, forwards, history, other);
+        return new KvSecurity(tls, token, plainTokens, forwards, history, other, namespace);
     }
 
     /** Returns a copy for a node of this history; empty if it has none yet. */
     public KvSecurity withHistory(Optional<String> id) {
-        return new KvSecurity(tls, token, plainTokens, forwards, id, recipient);
+        return new KvSecurity(tls, token, plainTokens, forwards, id, recipient, namespace);
     }
 
     /** Returns a copy that uses TLS. */
     public KvSecurity over(KvTls files) {
-        return new KvSecurity(Optional.of(files), token, plainTokens, forwards, history, recipient);
+        return new KvSecurity(
+                Optional.of(files), token, plainTokens, forwards, history, recipient, namespace);
     }
 
     /** Returns a copy that sends a token. */
     public KvSecurity showing(KvToken newToken) {
         return new KvSecurity(
-                tls, Optional.of(newToken), plainTokens, forwards, history, recipient);
+                tls, Optional.of(newToken), plainTokens, forwards, history, recipient, namespace);
     }
 
     /** Returns a copy whose calls nodes do not forward. */
     public KvSecurity forwarding() {
-        return new KvSecurity(tls, token, plainTokens, true, history, recipient);
+        return new KvSecurity(tls, token, plainTokens, true, history, recipient, namespace);
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.quorate.kv.thrift;
 
+import java.util.Optional;
 import org.apache.thrift.TConfiguration;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.protocol.TCompactProtocol;
 import org.apache.thrift.protocol.TMessage;
+import org.apache.thrift.protocol.TMultiplexedProtocol;
 import org.apache.thrift.protocol.TProtocol;
 import org.apache.thrift.protocol.TProtocolException;
 import org.apache.thrift.transport.TMemoryBuffer;
@@ -34,11 +36,19 @@ final class Frame {
     private final Encoding encoding;
     private final TProtocol in;
     private final TMessage message;
+    private final Optional<String> namespace;
 
     private Frame(Encoding encoding, TProtocol in, TMessage message) {
         this.encoding = encoding;
         this.in = in;
-        this.message = message;
+        int colon = message.name.lastIndexOf(TMultiplexedProtocol.SEPARATOR);
+        this.message =
+                colon < 0
+                        ? message
+                        : new TMessage(
+                                message.name.substring(colon + 1), message.type, message.seqid);
+        this.namespace =
+                colon < 0 ? Optional.empty() : Optional.of(message.name.substring(0, colon));
     }
 
     /**
@@ -87,6 +97,18 @@ final class Frame {
         return encoding;
     }
 
+    /** The name of a call in a namespace, as Thrift's multiplexed protocol writes it. */
+    static String callName(Optional<String> namespace, String function) {
+        return namespace.isEmpty()
+                ? function
+                : namespace.get() + TMultiplexedProtocol.SEPARATOR + function;
+    }
+
+    Optional<String> namespace() {
+        return namespace;
+    }
+
+    /** The header, with the function's name alone. */
     TMessage message() {
         return message;
     }

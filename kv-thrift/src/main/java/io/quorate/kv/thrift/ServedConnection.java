@@ -164,7 +164,8 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         if (arguments.timeoutMillis() > 0) {
             timer.by(call.deadlineNanos);
         }
-        KvCaller caller = caller(arguments.token());
+        KvCaller shown = caller(arguments.token());
+        KvCaller caller = frame.namespace().map(shown::inNamespace).orElse(shown);
         KvService service =
                 admission.servedTo(
                         arguments.timeoutMillis() > 0

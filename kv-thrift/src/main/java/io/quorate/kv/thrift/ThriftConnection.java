@@ -32,6 +32,7 @@ final class ThriftConnection implements KvConnection {
     private final HostPort node;
     private final @Nullable Supplier<SSLEngine> tls;
     private final Optional<KvToken> token;
+    private final Optional<String> namespace;
     private final ClientThreads threads;
     private final ClientThreads.Running running;
     private @Nullable ThriftLink link;
@@ -42,6 +43,7 @@ final class ThriftConnection implements KvConnection {
         this.node = address;
         this.tls = security.tls().map(files -> files.clientEngines(address)).orElse(null);
         this.token = security.tokenAt(endpoint);
+        this.namespace = security.namespace();
         this.threads = threads;
         this.running = threads.acquire();
     }
@@ -67,7 +69,7 @@ final class ThriftConnection implements KvConnection {
             return null;
         }
         if (link == null || link.isClosed()) {
-            link = ThriftLink.to(node, tls, token, running);
+            link = ThriftLink.to(node, tls, token, namespace, running);
         }
         return link;
     }

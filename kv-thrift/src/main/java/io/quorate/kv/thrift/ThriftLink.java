@@ -67,6 +67,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     private final HostPort node;
     private final @Nullable Supplier<SSLEngine> tls;
     private final Optional<KvToken> token;
+    private final Optional<String> namespace;
     private final EventLoop loop;
     private final Callbacks callbacks;
     private final PendingCalls<ThriftCall<?>> calls;
@@ -87,10 +88,12 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             HostPort node,
             @Nullable Supplier<SSLEngine> tls,
             Optional<KvToken> token,
+            Optional<String> namespace,
             ClientThreads.Running threads) {
         this.node = node;
         this.tls = tls;
         this.token = token;
+        this.namespace = namespace;
         this.loop = threads.loop();
         this.callbacks = new Callbacks();
         this.calls = new PendingCalls<>(loop, callbacks, this::send, this::failUnsent);
@@ -101,9 +104,10 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             HostPort node,
             @Nullable Supplier<SSLEngine> tls,
             Optional<KvToken> token,
+            Optional<String> namespace,
             ClientThreads.Running threads) {
 
-        ThriftLink link = new ThriftLink(node, tls, token, threads);
+        ThriftLink link = new ThriftLink(node, tls, token, namespace, threads);
         threads.run(link::resolve);
         return link;
     }
@@ -227,7 +231,10 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         TMemoryBuffer frame =
                 Frame.write(
                         Frame.Encoding.COMPACT,
-                        new TMessage(CallCodec.function(method), TMessageType.CALL, sequenceId),
+                        new TMessage(
+                                Frame.callName(namespace, CallCodec.function(method)),
+                                TMessageType.CALL,
+                                sequenceId),
                         out -> CallCodec.writeArguments(out, request, millis, token));
         ThriftCall<A> call = new ThriftCall<>(sequenceId, method, frame, timeoutNanos);
         calls.submit(call);
