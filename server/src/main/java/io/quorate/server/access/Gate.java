@@ -23,10 +23,13 @@ import io.quorate.server.users.Callers;
 import io.quorate.server.users.CurrentUsers;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +42,12 @@ public final class Gate {
     /** The reason for denying a call from a node of another history. */
     public static final String OTHER_HISTORY =
             "the node at this address belongs to another history than the calling node; check the addresses";
+
+    /** All administration but that of users acts on what the namespaces share. */
+    private static final Set<KvMethod<?, ?>> OF_OPERATORS =
+            Stream.concat(KvMethod.administration().stream(), Stream.of(KvMethod.SET_FAULT))
+                    .filter(method -> !UserMethods.METHODS.contains(method))
+                    .collect(Collectors.toUnmodifiableSet());
 
     private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
 
@@ -132,6 +141,11 @@ public final class Gate {
         return users.callers().identify(caller);
     }
 
+    /** Empty for {@code default}. */
+    Optional<String> namespace() {
+        return users.callers().namespace();
+    }
+
     CurrentUsers current() {
         return users.current();
     }
@@ -147,7 +161,7 @@ public final class Gate {
             Rights rights,
             KvMethod<?, ?> method,
             Message request) {
-        Optional<Denial> denial = byRights(rights, method, request);
+        Optional<Denial> denial = byRights(caller, rights, method, request);
         if (denial.isEmpty() && caller.history().filter(isOtherHistory).isPresent()) {
             denial = Optional.of(new Denial(denied(OTHER_HISTORY), Refusal.Reason.LOGIN, ""));
         }
@@ -165,9 +179,23 @@ public final class Gate {
 
     private record Denial(KvFailure failure, Refusal.Reason reason, String object) {}
 
-    private Optional<Denial> byRights(Rights rights, KvMethod<?, ?> method, Message request) {
+    private Optional<Denial> byRights(
+            KvCaller caller, Rights rights, KvMethod<?, ?> method, Message request) {
+        if (OF_OPERATORS.contains(method) && !rights.isOperator()) {
+            return lacking(rights, method.needs(), method.name())
+                    .or(
+                            () ->
+                                    Optional.of(
+                                            denial(
+                                                    rights,
+                                                    new DataRules.Lack(
+                                                            Refusal.Reason.COMMAND,
+                                                            "call "
+                                                                    + method.name()
+                                                                    + ", which is for the cluster's operators"))));
+        }
         if (method == KvMethod.LOGIN
-                || (isAboutStatus(method, request) && !users.callers().hasFile())) {
+                || (isAboutStatus(method, request) && users.callers().showsStatusTo(caller))) {
             return Optional.empty();
         }
         if (hashesState(request) && !rights.has(KvRole.READ)) {

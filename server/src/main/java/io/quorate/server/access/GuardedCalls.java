@@ -95,7 +95,8 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
         }
         if (UserMethods.METHODS.contains(method)) {
             return (CompletionStage<A>)
-                    new UserMethods(gate.access(), caller, requester(rights)).call(request);
+                    new UserMethods(gate.access(), gate.namespace(), caller, requester(rights))
+                            .call(request);
         }
         CompletionStage<A> reply =
                 rights.isStored() && !rights.has(method.needs())

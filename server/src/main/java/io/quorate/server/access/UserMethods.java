@@ -13,11 +13,13 @@ import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.UserEditor;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Serves the calls of Quorate's own protocol that read and change users, to one caller. */
-record UserMethods(AccessControl access, KvCaller caller, Requester who) {
+record UserMethods(
+        AccessControl access, Optional<String> namespace, KvCaller caller, Requester who) {
 
     static final Set<KvMethod<?, ?>> METHODS =
             Set.of(KvMethod.GET_USERS, KvMethod.SET_USERS, KvMethod.LOGIN);
@@ -35,11 +37,12 @@ record UserMethods(AccessControl access, KvCaller caller, Requester who) {
                                             .setRevision(stored.getRevision())
                                             .build());
         }
-        return access.readUsers();
+        return access.readUsers()
+                .thenApply(table -> table.toBuilder().setNamespace(namespace.orElse("")).build());
     }
 
     private LoginReply reply(KvToken token) {
-        if (access.users().getRevision() == 0 && !access.hasUsersFile()) {
+        if (namespace.isEmpty() && access.users().getRevision() == 0 && !access.hasUsersFile()) {
             throw KvFailure.answer(
                     KvErrorCode.UNAUTHENTICATED,
                     "this cluster has no users, and needs no login",

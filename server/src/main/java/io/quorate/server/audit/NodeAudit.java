@@ -6,66 +6,83 @@ import io.quorate.kv.protocol.access.AuditEvent;
 import io.quorate.kv.protocol.access.AuditLog;
 import io.quorate.kv.protocol.access.Refusal;
 import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.state.VersionedStore;
-import io.quorate.server.config.AuditConfig;
+import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * The audit log of a node: JSON lines in a file. Each line also goes to the node's log, as a
- * warning if the file could not take it.
- */
+/** The audit log of one namespace at a node, as JSON lines. */
 @Singleton
 public final class NodeAudit implements AuditLog, NodeService {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeAudit.class);
     private static final long PERIOD_MILLIS = 10_000;
-    private static final int WAITING_LINES_MAX = 10_000;
+
     private static final int TEXT_LENGTH_MAX = 4_000;
 
     private final NodeId self;
     private final LongSupplier version;
     private final Scheduler scheduler;
-    private final AuditFile file;
+    private final AuditWriter writer;
+    private final String namespace;
     private final Refusals refusals = new Refusals();
     private final LineBudgets budgets = new LineBudgets();
-    private final BlockingQueue<String> waiting = new LinkedBlockingQueue<>(WAITING_LINES_MAX);
-    private final AtomicBoolean isWriteDue = new AtomicBoolean();
+
+    /**
+     * In a further namespace, limits all its users together, since its admin can add any number.
+     */
+    private final Optional<LineBudgets> tenantBudget;
+
     private final AtomicBoolean isPeriodOpen = new AtomicBoolean();
 
-    NodeAudit(NodeConfig config, VersionedStore store, Scheduler scheduler) {
+    NodeAudit(
+            NodeConfig config,
+            VersionedStore store,
+            Scheduler scheduler,
+            Optional<AuditWriter> own,
+            Optional<NamespaceHome> home) {
         this.self = config.self();
         this.version = store::version;
         this.scheduler = scheduler;
-        this.file = new AuditFile(AuditConfig.of(config));
+        this.writer = own.orElseGet(() -> home.orElseThrow().node().getBean(AuditWriter.class));
+        this.namespace = home.map(NamespaceHome::name).orElse(NamespaceRouter.DEFAULT);
+        this.tenantBudget = home.map(further -> new LineBudgets());
     }
 
     @Override
     public void record(Requester who, AuditEvent event) {
         String line = line(who, event).toString();
-        if (budgets.admits(who.user(), line.length(), event.position().orElseGet(version))) {
-            write(line);
+        if (budgets.admits(who.user(), line.length(), event.position().orElseGet(version))
+                && (event.kind() == AuditEvent.Kind.ADMIN || isWithinTenantBudget(line, event))) {
+            writer.write(line);
         }
         openPeriod();
     }
 
-    /** As {@link #record}, without a limit, for what only an administrator can do. */
+    /** As {@link #record}, without a user's limit, for what only an administrator can do. */
     public void recordAlways(Requester who, AuditEvent event) {
-        write(line(who, event).toString());
+        String line = line(who, event).toString();
+        if (isWithinTenantBudget(line, event)) {
+            writer.write(line);
+        }
+    }
+
+    private boolean isWithinTenantBudget(String line, AuditEvent event) {
+        if (tenantBudget.isEmpty()) {
+            return true;
+        }
+        openPeriod();
+        return tenantBudget.get().admits("", line.length(), event.position().orElseGet(version));
     }
 
     private Json line(Requester who, AuditEvent event) {
@@ -97,7 +114,9 @@ public final class NodeAudit implements AuditLog, NodeService {
         for (Refusal each : unwritten.repeated()) {
             write(refusal(each.who(), each.reason(), each.action(), each.object(), each.count()));
         }
-        for (LineBudgets.LeftOut each : budgets.endPeriod()) {
+        List<LineBudgets.LeftOut> leftOut = new ArrayList<>(budgets.endPeriod());
+        tenantBudget.ifPresent(budget -> leftOut.addAll(budget.endPeriod()));
+        for (LineBudgets.LeftOut each : leftOut) {
             write(
                     line("records-left-out")
                             .put("user", each.user())
@@ -133,6 +152,7 @@ public final class NodeAudit implements AuditLog, NodeService {
         return new Json()
                 .put("time", Instant.ofEpochMilli(scheduler.wallMillis()).toString())
                 .put("node", self.value())
+                .put("namespace", namespace)
                 .put("kind", kind);
     }
 
@@ -145,42 +165,7 @@ public final class NodeAudit implements AuditLog, NodeService {
     }
 
     private void write(Json line) {
-        write(line.toString());
-    }
-
-    private void write(String line) {
-        if (!waiting.offer(line)) {
-            LOG.warn("the audit log {} is too slow for {}", file.path(), line);
-        }
-        if (isWriteDue.compareAndSet(false, true)) {
-            scheduler.blocking(this::writeWhileDue);
-        }
-    }
-
-    /** At most one of these runs, so a disk that hangs holds only one thread. */
-    private void writeWhileDue() {
-        do {
-            try {
-                writeWaiting();
-            } finally {
-                isWriteDue.set(false);
-            }
-        } while (!waiting.isEmpty() && isWriteDue.compareAndSet(false, true));
-    }
-
-    private synchronized void writeWaiting() {
-        List<String> lines = new ArrayList<>();
-        waiting.drainTo(lines);
-        if (lines.isEmpty()) {
-            return;
-        }
-        try {
-            file.append(lines);
-            lines.forEach(line -> LOG.info("audit {}", line));
-        } catch (IOException e) {
-            String why = e.toString();
-            lines.forEach(line -> LOG.warn("cannot write to {} ({}): {}", file.path(), why, line));
-        }
+        writer.write(line.toString());
     }
 
     @Override
@@ -196,6 +181,6 @@ public final class NodeAudit implements AuditLog, NodeService {
     @Override
     public void stop() {
         endPeriod();
-        writeWaiting();
+        writer.writeWaiting();
     }
 }

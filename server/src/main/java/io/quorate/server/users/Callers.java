@@ -1,6 +1,7 @@
 package io.quorate.server.users;
 
 import io.quorate.admin.access.Caller;
+import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.User;
 import io.quorate.admin.access.Users;
 import io.quorate.admin.wire.CertificateOwner;
@@ -9,34 +10,72 @@ import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.NamespacePrefix;
 import io.quorate.kv.protocol.access.Rights;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the callers of all protocols and pages: first by the users file, then by the stored
- * users. If a caller sends a token, its certificate is ignored. Thread-safe.
+ * Identifies the callers of one namespace, in all protocols and pages: first by the users file,
+ * then by its stored users, and last as operators of {@code default}. If a caller sends a token,
+ * its certificate is ignored. Thread-safe.
  */
 public final class Callers {
 
-    private static final Rights STRANGER = Rights.ofRole("an unknown caller", KvRole.MONITOR);
+    private static final Rights STRANGER =
+            Rights.ofRole("an unknown caller", KvRole.MONITOR).asTenant();
+
+    /** The token of a login that may have been meant for a namespace, while none is known. */
+    private static final String UNTIL_NAMESPACES = "anonymous:until-namespaces";
+
+    private static final String UNKNOWN = "the token is not known here";
 
     private record FileLoad(Users users, long number) {}
 
     private final Optional<? extends Supplier<Users>> file;
     private final Supplier<UserIndex> stored;
     private final Supplier<Instant> clock;
+    private final Prefixes prefixes;
+
+    /** The callers of {@code default}; null if these are they. */
+    private final @Nullable Callers cluster;
+
     private volatile @Nullable FileLoad lastLoad;
 
+    /** Creates the callers of a cluster without further namespaces. */
     public Callers(
             Optional<? extends Supplier<Users>> file,
             Supplier<UserIndex> stored,
             Supplier<Instant> clock) {
+        this(file, stored, clock, Prefixes.NONE, null);
+    }
+
+    private Callers(
+            Optional<? extends Supplier<Users>> file,
+            Supplier<UserIndex> stored,
+            Supplier<Instant> clock,
+            Prefixes prefixes,
+            @Nullable Callers cluster) {
         this.file = file;
         this.stored = stored;
         this.clock = clock;
+        this.prefixes = prefixes;
+        this.cluster = cluster;
+    }
+
+    /** The callers of {@code default}, in a cluster that may have further namespaces. */
+    Callers besideNamespaces(BooleanSupplier areInUse) {
+        return new Callers(file, stored, clock, new Prefixes(Optional.empty(), areInUse), null);
+    }
+
+    /** The callers of a further namespace, given those of {@code default}. */
+    Callers inNamespace(String name, Supplier<UserIndex> users) {
+        return new Callers(file, users, clock, new Prefixes(Optional.of(name), () -> true), this);
     }
 
     /** The part of a caller that identifies it. */
@@ -48,35 +87,40 @@ public final class Callers {
                 caller.token().map(KvToken::secret));
     }
 
+    /** Empty for {@code default}. */
+    public Optional<String> namespace() {
+        return prefixes.own();
+    }
+
+    Prefixes prefixes() {
+        return prefixes;
+    }
+
+    /**
+     * A caller that names another namespace is refused in the words that that one has for
+     * strangers.
+     */
     public Rights identify(KvCaller caller) {
-        return identify(of(caller));
+        return namesAnother(caller)
+                ? Rights.ofUnknown(problem(of(caller), caller.namespace()))
+                : identify(of(caller));
+    }
+
+    boolean namesAnother(KvCaller caller) {
+        return caller.namespace().isPresent()
+                && !caller.namespace().get().equals(namespace().orElse(NamespaceRouter.DEFAULT));
     }
 
     public Rights identify(Caller caller) {
         UserIndex users = stored.get();
-        Optional<Rights> anonymous = anonymous(users);
-        if (anonymous.isPresent() && ignoresCredentials(caller, users, anonymous.get())) {
+        Optional<Rights> anonymous =
+                anonymous(users).filter(rights -> !prefixes.isForeign(caller, users));
+        if (anonymous.isPresent() && ignoresCredentials(caller, anonymous.get())) {
             return anonymous.get();
         }
-        Optional<Users.Finding> inFile = file.map(lines -> lines.get().find(caller, clock.get()));
-        Optional<User> user = inFile.flatMap(Users.Finding::user);
-        if (user.isPresent()) {
-            return Rights.ofRole(user.get().name(), KvRole.valueOf(user.get().role().name()));
-        }
-        Optional<Rights> found =
-                caller.token().isPresent()
-                        ? withToken(caller.token().get(), users)
-                        : caller.certificate()
-                                .flatMap(
-                                        names ->
-                                                users.withCertificate(
-                                                        UserIndex.commonName(names.subject())))
-                                .or(() -> anonymous);
-        return found.orElseGet(
-                () ->
-                        Rights.ofUnknown(
-                                inFile.map(Users.Finding::problem)
-                                        .orElseGet(() -> problemWithoutFile(caller))));
+        return find(caller)
+                .or(() -> caller.token().isPresent() ? Optional.empty() : anonymous)
+                .orElseGet(() -> Rights.ofUnknown(problem(caller, namespace())));
     }
 
     /**
@@ -84,36 +128,150 @@ public final class Callers {
      * certificates, so that operators do not lose their rights halfway through creating their own
      * user.
      */
-    private static boolean ignoresCredentials(Caller caller, UserIndex users, Rights anonymous) {
-        return caller.token().isPresent() ? users.isUnused() : anonymous.has(KvRole.ADMIN);
-    }
-
-    private Optional<Rights> withToken(String token, UserIndex users) {
-        if (!token.startsWith(UserIndex.ANY_PASSWORD)) {
-            return users.withToken(token, clock.get().toEpochMilli());
+    private boolean ignoresCredentials(Caller caller, Rights anonymous) {
+        if (caller.token().isEmpty()) {
+            return anonymous.has(KvRole.ADMIN);
         }
-        String name = token.substring(UserIndex.ANY_PASSWORD.length());
-        return name.equals(AccessControl.DEFAULT_USER)
-                ? anonymous(users)
-                : users.withAnyPassword(name);
+        return ignoresTokens() && !caller.token().get().equals(UNTIL_NAMESPACES);
     }
 
-    private static String problemWithoutFile(Caller caller) {
+    /** The rights of the user whose credentials a caller shows, with or without the prefix. */
+    private Optional<Rights> find(Caller caller) {
+        return caller.token()
+                .flatMap(prefixes::strip)
+                .flatMap(token -> findExactly(caller.withToken(Optional.of(token))))
+                .or(() -> findExactly(caller));
+    }
+
+    private Optional<Rights> findExactly(Caller caller) {
+        if (caller.token().filter(this::standsForAnonymous).isPresent()) {
+            return anonymous(stored.get());
+        }
+        Optional<Rights> own = inFile(caller).or(() -> inStore(caller));
+        return cluster == null ? own : own.map(Rights::asTenant).or(() -> cluster.visitor(caller));
+    }
+
+    private boolean standsForAnonymous(String token) {
+        return token.equals(UserIndex.ANY_PASSWORD + AccessControl.DEFAULT_USER)
+                || (token.equals(UNTIL_NAMESPACES) && !prefixes.areInUse().getAsBoolean());
+    }
+
+    private Optional<Rights> inFile(Caller caller) {
+        return file.flatMap(lines -> lines.get().find(caller, clock.get(), namespace()).user())
+                .map(user -> Rights.ofRole(user.name(), KvRole.valueOf(user.role().name())));
+    }
+
+    private Optional<Rights> inStore(Caller caller) {
+        UserIndex users = stored.get();
+        if (caller.token().isEmpty()) {
+            return caller.certificate()
+                    .flatMap(
+                            names ->
+                                    users.withCertificate(
+                                            storedName(UserIndex.commonName(names.subject()))));
+        }
+        String token = caller.token().get();
+        return token.startsWith(UserIndex.ANY_PASSWORD)
+                ? users.withAnyPassword(token.substring(UserIndex.ANY_PASSWORD.length()))
+                : users.withToken(token, clock.get().toEpochMilli());
+    }
+
+    /** The name under which a user is stored, given one that may have the prefix. */
+    String storedName(String name) {
+        UserIndex users = stored.get();
+        return prefixes.strip(name)
+                .filter(bare -> users.has(bare) || !users.has(name))
+                .orElse(name);
+    }
+
+    /** An operator's rights in another namespace. A name alone is no proof there. */
+    private Optional<Rights> visitor(Caller caller) {
+        return caller.token().filter(token -> token.startsWith(UserIndex.ANY_PASSWORD)).isPresent()
+                ? Optional.empty()
+                : inFile(caller)
+                        .or(() -> inStore(caller))
+                        .filter(Rights::isOperator)
+                        .map(
+                                rights ->
+                                        rights.asVisitor(
+                                                NamespacePrefix.add(
+                                                        NamespaceRouter.DEFAULT, rights.user())));
+    }
+
+    /** The token, without the prefix, for a login that needs no slow hash. */
+    Optional<KvToken> logInAtOnce(String user, String password) {
+        Caller withToken = new Caller(Optional.empty(), Optional.empty(), Optional.of(password));
+        Optional<Caller> known =
+                Stream.concat(prefixes.strip(password).stream(), Stream.of(password))
+                        .map(token -> withToken.withToken(Optional.of(token)))
+                        .filter(caller -> findExactly(caller).filter(Rights::isKnown).isPresent())
+                        .findFirst();
+        return known.flatMap(Caller::token)
+                .or(() -> withAnyPassword(user, password))
+                .map(KvToken::shown);
+    }
+
+    private Optional<String> withAnyPassword(String user, String password) {
+        boolean isDefault = user.equals(AccessControl.DEFAULT_USER);
+        if (!isDefault && !ignoresTokens()) {
+            return stored.get().withAnyPassword(user).map(rights -> UserIndex.ANY_PASSWORD + user);
+        }
+        boolean hasToken = Prefixes.isOnToken(password);
+        boolean looksForeign =
+                prefixes.looksForeign(user)
+                        || (prefixes.looksForeign(password)
+                                && (hasToken || (isDefault && !TokenText.isToken(password))));
+        if (!admitsAnonymous()
+                || (looksForeign && (hasToken || prefixes.areInUse().getAsBoolean()))) {
+            return Optional.empty();
+        }
+        // The password itself would stop working as a token once the first user is stored.
+        return Optional.of(
+                looksForeign
+                        ? UNTIL_NAMESPACES
+                        : UserIndex.ANY_PASSWORD + AccessControl.DEFAULT_USER);
+    }
+
+    private String problem(Caller caller, Optional<String> namespace) {
+        if (file.isPresent()) {
+            String problem = file.get().get().find(caller, clock.get(), namespace).problem();
+            return problem.isEmpty() ? UNKNOWN : problem;
+        }
         return caller.token().isPresent()
-                ? "the token is not known here"
+                ? UNKNOWN
                 : "this cluster requires a login: get a token with 'quorate user login', and give a node its own in server.node_token_file";
     }
 
+    /** A further namespace is never more open than {@code default}. */
     private Optional<Rights> anonymous(UserIndex users) {
-        return file.isPresent() ? Optional.empty() : users.anonymous();
+        if (cluster == null) {
+            return file.isPresent() ? Optional.empty() : users.anonymous();
+        }
+        Optional<Rights> inCluster = cluster.anonymous(cluster.stored.get());
+        return users.has(AccessControl.DEFAULT_USER)
+                ? inCluster.flatMap(rights -> users.anonymous()).map(Rights::asTenant)
+                : inCluster
+                        .filter(rights -> rights.has(KvRole.ADMIN))
+                        .flatMap(rights -> users.anonymous());
     }
 
     public boolean admitsAnonymous() {
         return anonymous(stored.get()).isPresent();
     }
 
-    boolean ignoresTokens() {
-        return file.isEmpty() && stored.get().isUnused();
+    private boolean ignoresTokens() {
+        return stored.get().isUnused()
+                && (cluster == null ? file.isEmpty() : cluster.ignoresTokens());
+    }
+
+    /**
+     * Whether a caller gets the status without being known to this namespace; see {@link
+     * #forStatus}.
+     */
+    public boolean showsStatusTo(KvCaller caller) {
+        return !hasFile()
+                && !namesAnother(caller)
+                && (cluster == null || cluster.identify(of(caller)).isOperator());
     }
 
     public boolean hasFile() {
@@ -139,7 +297,7 @@ public final class Callers {
     }
 
     boolean isInFile(String name) {
-        return file.isPresent() && file.get().get().has(name);
+        return file.isPresent() && file.get().get().has(name, namespace());
     }
 
     /**
@@ -147,7 +305,7 @@ public final class Callers {
      * without one the nodes have no credentials to ask each other with.
      */
     public Rights forStatus(Rights rights) {
-        return rights.isKnown() || hasFile() ? rights : STRANGER;
+        return rights.isKnown() || hasFile() || cluster != null ? rights : STRANGER;
     }
 
     /** What the guard of the pages needs to know of a user. */

@@ -25,7 +25,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks passwords, and slows guessing. Only the scheduler's thread uses this state.
+ * Checks the passwords of all namespaces of a node, and slows guessing. Only the scheduler's thread
+ * uses this state.
  *
  * <p>The logins of one user from one address form a queue, which pauses after each wrong password.
  * A password that was right before needs no second hash, but waits in that queue too: else its
@@ -52,11 +53,22 @@ final class Logins {
         CompletionStage<KvToken> of(Secrets secrets, Bytes sha256, BooleanSupplier isTooLate);
     }
 
-    /** All unknown users share the name "". */
-    private record Source(Bytes address, String user) {}
+    /** Whom a login is for. The user need not exist. */
+    record Account(String namespace, Supplier<UserIndex> users, String user) {
+        Optional<StoredUser> stored() {
+            return users.get().user(user);
+        }
+
+        Secrets secrets() {
+            return stored().map(StoredUser::getSecrets).orElse(NOBODY);
+        }
+    }
+
+    /** All unknown users of a namespace share the name "". */
+    private record Source(Bytes address, String namespace, String user) {}
 
     private record Attempt(
-            String user, Bytes sha256, long startNanos, CompletableFuture<KvToken> result) {}
+            Account account, Bytes sha256, long startNanos, CompletableFuture<KvToken> result) {}
 
     private static final class LoginQueue {
         final Queue<Attempt> waiting = new ArrayDeque<>();
@@ -64,25 +76,24 @@ final class Logins {
         long pauseMillis;
     }
 
-    private final Supplier<UserIndex> users;
     private final Scheduler scheduler;
     private final Hash hash;
     private final Map<Source, LoginQueue> queues = new LinkedHashMap<>();
-    private final Map<Bytes, CompletableFuture<?>> lastHashes = new HashMap<>();
+    private final Map<Bytes, Turns> byAddress = new HashMap<>();
+    private final Turns ofNode = new Turns();
     private final Cache<Bytes, KvToken> known =
             CacheBuilder.newBuilder().maximumSize(KNOWN_MAX).build();
 
-    Logins(Supplier<UserIndex> users, Scheduler scheduler, Hash hash) {
-        this.users = users;
+    Logins(Scheduler scheduler, Hash hash) {
         this.scheduler = scheduler;
         this.hash = hash;
     }
 
     /** Returns the login token for a password. Any thread may call it. */
-    CompletableFuture<KvToken> check(Optional<InetAddress> from, String user, Bytes password) {
+    CompletableFuture<KvToken> check(Optional<InetAddress> from, Account account, Bytes password) {
         Attempt attempt =
                 new Attempt(
-                        user,
+                        account,
                         Passwords.sha256(password),
                         scheduler.nanoTime(),
                         new CompletableFuture<>());
@@ -96,8 +107,12 @@ final class Logins {
     }
 
     private void enqueue(Bytes address, Attempt attempt) {
-        boolean exists = users.get().user(attempt.user()).isPresent();
-        Source source = new Source(address, exists ? attempt.user() : "");
+        Account account = attempt.account();
+        Source source =
+                new Source(
+                        address,
+                        account.namespace(),
+                        account.stored().isPresent() ? account.user() : "");
         if (queues.size() >= QUEUES_MAX && !queues.containsKey(source)) {
             queues.values().removeIf(queue -> !queue.isBusy);
         }
@@ -116,7 +131,7 @@ final class Logins {
         queue.isBusy = true;
         while (!queue.waiting.isEmpty()) {
             Attempt attempt = queue.waiting.remove();
-            Secrets secrets = secretsOf(attempt.user());
+            Secrets secrets = attempt.account().secrets();
             KvToken token = known.getIfPresent(fingerprint(secrets, attempt));
             if (isTooLate(attempt)) {
                 attempt.result().completeExceptionally(tooMany());
@@ -136,17 +151,21 @@ final class Logins {
         }
     }
 
-    /** One address has one hash at a time, so that many names from it delay no other address. */
+    /**
+     * One address has one hash at a time, so that many names from it delay no other address.
+     * Namespaces take turns, so that many users or addresses of one delay no other.
+     */
     private CompletableFuture<KvToken> hashInTurn(Bytes address, Secrets secrets, Attempt attempt) {
+        String namespace = attempt.account().namespace();
+        Supplier<CompletionStage<KvToken>> task =
+                () -> hash.of(secrets, attempt.sha256(), () -> isTooLate(attempt));
         CompletableFuture<KvToken> hashed =
-                lastHashes
-                        .getOrDefault(address, CompletableFuture.completedFuture(null))
-                        .handle((token, failure) -> secrets)
-                        .thenCompose(
-                                same -> hash.of(same, attempt.sha256(), () -> isTooLate(attempt)));
-        lastHashes.put(address, hashed);
+                byAddress
+                        .computeIfAbsent(address, same -> new Turns())
+                        .take(namespace, () -> ofNode.take(namespace, task));
         hashed.whenComplete(
-                (token, failure) -> scheduler.after(0, () -> lastHashes.remove(address, hashed)));
+                (token, failure) ->
+                        scheduler.after(0, () -> byAddress.values().removeIf(Turns::isIdle)));
         return hashed;
     }
 
@@ -154,7 +173,7 @@ final class Logins {
     private void onHashed(
             Source source, LoginQueue queue, Attempt attempt, @Nullable KvToken token) {
         if (token != null && isRight(attempt, token)) {
-            known.put(fingerprint(secretsOf(attempt.user()), attempt), token);
+            known.put(fingerprint(attempt.account().secrets(), attempt), token);
             queue.pauseMillis = 0;
             attempt.result().complete(token);
             serve(source, queue);
@@ -171,12 +190,8 @@ final class Logins {
         scheduler.after(queue.pauseMillis, () -> serve(source, queue));
     }
 
-    private Secrets secretsOf(String user) {
-        return users.get().user(user).map(StoredUser::getSecrets).orElse(NOBODY);
-    }
-
     private boolean isRight(Attempt attempt, KvToken token) {
-        return secretsOf(attempt.user()).getPasswordsList().contains(Passwords.digest(token));
+        return attempt.account().secrets().getPasswordsList().contains(Passwords.digest(token));
     }
 
     private boolean isTooLate(Attempt attempt) {

@@ -3,6 +3,7 @@ package io.quorate.server.users;
 import static io.quorate.kv.protocol.namespace.NamespaceRouter.DEFAULT;
 
 import io.quorate.admin.access.Caller;
+import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.User;
 import io.quorate.admin.access.Users;
 import io.quorate.api.Bytes;
@@ -13,11 +14,14 @@ import io.quorate.kv.protocol.access.NamespacePrefix;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.credentials.NodeCredentials;
+import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeWide;
+import io.quorate.server.peer.PeerDirectory;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -33,38 +37,56 @@ public final class NamespaceLookup {
 
     private final Optional<? extends Supplier<Users>> file;
     private final Supplier<UserIndex> ofDefault;
-    private final BooleanSupplier hasNamespaces;
+
+    private final BooleanSupplier isInUse;
     private final Predicate<String> exists;
 
     @Inject
-    NamespaceLookup(NodeCredentials credentials, StoredUsers stored, Optional<Catalog> catalog) {
+    NamespaceLookup(
+            NodeCredentials credentials,
+            StoredUsers stored,
+            KvGroup group,
+            Optional<Catalog> catalog) {
         this(
                 credentials.users(),
                 stored::index,
-                () -> catalog.isPresent() && catalog.get().known().getNamespacesCount() > 0,
+                catalog.map(known -> use(known, group.node().peers())).orElse(() -> false),
                 name -> catalog.flatMap(all -> all.known(name)).isPresent());
     }
 
     NamespaceLookup(
             Optional<? extends Supplier<Users>> file,
             Supplier<UserIndex> ofDefault,
-            BooleanSupplier hasNamespaces,
+            BooleanSupplier isInUse,
             Predicate<String> exists) {
         this.file = file;
         this.ofDefault = ofDefault;
-        this.hasNamespaces = hasNamespaces;
+        this.isInUse = isInUse;
         this.exists = exists;
     }
 
-    /**
-     * A name that the caller gives need not exist. Any other result is in the catalog, or {@code
-     * default}.
-     */
+    /** A node whose copy of the catalog lags learns of namespaces from its peers' reports. */
+    private static BooleanSupplier use(Catalog catalog, PeerDirectory peers) {
+        AtomicBoolean isReported = new AtomicBoolean();
+        peers.onReport(
+                (peer, info) -> isReported.compareAndSet(false, info.getNamespacesCount() > 0));
+        return () ->
+                catalog.known().getNamespacesCount() > 0
+                        || catalog.known().getDeletedCount() > 0
+                        || isReported.get();
+    }
+
+    /** Whether the cluster is known to have, or to have had, a further namespace. */
+    boolean isInUse() {
+        return isInUse.getAsBoolean();
+    }
+
+    /** The namespace need not exist. */
     public String namespaceOf(KvCaller caller) {
         if (caller.namespace().isPresent()) {
             return caller.namespace().get();
         }
-        if (!hasNamespaces.getAsBoolean() || caller.history().isPresent()) {
+        if (!isInUse() || caller.history().isPresent()) {
             return DEFAULT;
         }
         Caller shown = Callers.of(caller);
@@ -78,12 +100,12 @@ public final class NamespaceLookup {
     }
 
     /**
-     * The result is in the catalog, or {@code default}.
+     * The namespace need not exist.
      *
      * @param user {@code default} for a login with a password alone
      */
     public String namespaceOfLogin(String user, Bytes password) {
-        if (!hasNamespaces.getAsBoolean()) {
+        if (!isInUse()) {
             return DEFAULT;
         }
         return byName(user).or(() -> byPassword(user, password.toUtf8())).orElse(DEFAULT);
@@ -112,14 +134,14 @@ public final class NamespaceLookup {
                 ? Optional.empty()
                 : users.stream()
                         .flatMap(user -> user.namespace().stream())
-                        .filter(exists)
                         .findFirst()
                         .or(() -> Optional.of(DEFAULT));
     }
 
+    /** A token of {@code default} begins with the name of its user. */
     private Optional<String> byToken(String token) {
         return NamespacePrefix.of(token)
-                .filter(exists)
+                .filter(name -> exists.test(name) || !TokenText.isToken(token))
                 .filter(name -> !ofDefault.get().hasToken(token));
     }
 
@@ -130,6 +152,6 @@ public final class NamespaceLookup {
     }
 
     private Optional<String> byName(String user) {
-        return NamespacePrefix.of(user).filter(exists).filter(name -> !ofDefault.get().has(user));
+        return NamespacePrefix.of(user).filter(name -> !ofDefault.get().has(user));
     }
 }

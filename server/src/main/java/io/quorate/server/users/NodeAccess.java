@@ -1,43 +1,31 @@
 package io.quorate.server.users;
 
 import io.quorate.admin.access.UserLookup;
-import io.quorate.admin.v1.Secrets;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.api.Bytes;
-import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvCaller;
-import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.AuditLog;
-import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.Refusal;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.kv.protocol.access.UserRules;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.server.audit.NodeAudit;
+import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.thread.DaemonThreads;
-import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
-/** The users of this node, as its front ends and pages see them. */
+/** The users of one namespace at this node, as its front ends and pages see them. */
 @Singleton
 public final class NodeAccess implements AccessControl, NodeService {
 
@@ -49,39 +37,33 @@ public final class NodeAccess implements AccessControl, NodeService {
     private final AuditLog audit;
     private final Logins logins;
     private final UserUpdates updates;
-    private final ExecutorService hashing =
-            Executors.newSingleThreadExecutor(DaemonThreads.named("passwords"));
-    private final ExecutorService updating =
-            Executors.newSingleThreadExecutor(DaemonThreads.named("user-changes"));
 
+    /**
+     * @param threads absent in a further namespace, as is {@code lookup}
+     */
     NodeAccess(
-            NodeCredentials credentials, StoredUsers stored, NodeAudit audit, Scheduler scheduler) {
+            NodeCredentials credentials,
+            StoredUsers stored,
+            NodeAudit audit,
+            Optional<NamespaceHome> home,
+            Optional<UserThreads> threads,
+            Optional<NamespaceLookup> lookup) {
+        UserThreads shared =
+                threads.orElseGet(() -> home.orElseThrow().node().getBean(UserThreads.class));
         this.stored = stored;
-        this.callers = new Callers(credentials.users(), stored::index, Instant::now);
+        this.callers =
+                home.isPresent()
+                        ? new Callers(
+                                        credentials.users(),
+                                        home.get().node().getBean(StoredUsers.class)
+                                                ::indexUnlessOutdated,
+                                        Instant::now)
+                                .inNamespace(home.get().name(), stored::index)
+                        : new Callers(credentials.users(), stored::index, Instant::now)
+                                .besideNamespaces(lookup.orElseThrow()::isInUse);
         this.audit = audit;
-        this.logins = new Logins(stored::index, scheduler, this::hash);
-        this.updates = new UserUpdates(stored, callers, audit);
-    }
-
-    private CompletionStage<KvToken> hash(
-            Secrets secrets, Bytes sha256, BooleanSupplier isTooLate) {
-        return on(
-                hashing,
-                () -> {
-                    if (isTooLate.getAsBoolean()) {
-                        throw new CancellationException();
-                    }
-                    return Passwords.loginToken(secrets, sha256);
-                });
-    }
-
-    private static <T> CompletionStage<T> on(Executor thread, Supplier<T> task) {
-        try {
-            return CompletableFuture.supplyAsync(task, thread);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(
-                    KvFailure.answer(KvErrorCode.CLOSED, "this node is stopping", false));
-        }
+        this.logins = shared.logins();
+        this.updates = new UserUpdates(stored, callers, audit, shared);
     }
 
     public Callers callers() {
@@ -109,6 +91,7 @@ public final class NodeAccess implements AccessControl, NodeService {
     @Override
     public long generation() {
         return stored.revision()
+                + stored.revisionOfDefault()
                 + callers.fileLoads()
                 + (System.nanoTime() >> GENERATION_NANOS_BITS);
     }
@@ -137,32 +120,44 @@ public final class NodeAccess implements AccessControl, NodeService {
     public CompletionStage<KvToken> logIn(
             Requester from, KvCaller caller, String user, Bytes password) {
         // A login may wait, so it must not hold a name of any length.
-        String name = user.length() <= UserRules.NAME_BYTES_MAX ? user : "";
-        return isCurrent()
-                ? check(from, caller, name, password)
-                : stored.tryToConfirm().thenCompose(tried -> check(from, caller, name, password));
-    }
-
-    private CompletionStage<KvToken> check(
-            Requester from, KvCaller caller, String user, Bytes password) {
-        if (callers.ignoresTokens()) {
-            // The password would stop working as a token once the first user is stored.
-            return CompletableFuture.completedFuture(
-                    KvToken.shown(UserIndex.ANY_PASSWORD + DEFAULT_USER));
-        }
-        for (String text : List.of(password.toUtf8(), UserIndex.ANY_PASSWORD + user)) {
-            KvToken token = KvToken.shown(text);
-            if (identify(caller.withToken(Optional.of(token))).isKnown()) {
-                return CompletableFuture.completedFuture(token);
-            }
-        }
-        return logins.check(caller.address(), user, password)
+        String bare = callers.storedName(user);
+        String name =
+                bare.length() <= UserRules.NAME_BYTES_MAX && !callers.namesAnother(caller)
+                        ? bare
+                        : "";
+        boolean hasOnlyPassword = user.equals(DEFAULT_USER);
+        CompletionStage<Void> confirmed =
+                isCurrent() ? CompletableFuture.completedFuture(null) : stored.tryToConfirm();
+        return confirmed
+                .thenCompose(tried -> check(caller, name, password, hasOnlyPassword))
                 .whenComplete(
                         (token, failure) -> {
                             if (failure != null) {
-                                recordRefusal(from, user);
+                                recordRefusal(from, name);
                             }
-                        });
+                        })
+                .thenApply(callers.prefixes()::addTo);
+    }
+
+    /** A password that is sent alone may carry the prefix, or begin with the same letters. */
+    private CompletionStage<KvToken> check(
+            KvCaller caller, String user, Bytes password, boolean isAlone) {
+        String text = password.toUtf8();
+        Optional<KvToken> token =
+                callers.namesAnother(caller) ? Optional.empty() : callers.logInAtOnce(user, text);
+        if (token.isPresent()) {
+            return CompletableFuture.completedFuture(token.get());
+        }
+        String namespace = callers.namespace().orElse(NamespaceRouter.DEFAULT);
+        Logins.Account account = new Logins.Account(namespace, stored::index, user);
+        if (!isAlone || callers.prefixes().strip(text).isEmpty()) {
+            return logins.check(caller.address(), account, password);
+        }
+        return logins.check(
+                        caller.address(),
+                        account,
+                        password.slice(namespace.length() + 1, password.size()))
+                .exceptionallyCompose(failure -> logins.check(caller.address(), account, password));
     }
 
     /** A name that no user has is left out, since it may be a password in the wrong field. */
@@ -191,7 +186,7 @@ public final class NodeAccess implements AccessControl, NodeService {
 
     @Override
     public CompletionStage<UserTable> changeUsers(Requester who, Consumer<UserEditor> edit) {
-        return on(updating, () -> updates.apply(who, edit));
+        return updates.apply(who, edit);
     }
 
     @Override
@@ -201,8 +196,6 @@ public final class NodeAccess implements AccessControl, NodeService {
 
     @Override
     public void stop() {
-        hashing.shutdownNow();
-        updating.shutdownNow();
-        DaemonThreads.awaitTermination(updating);
+        updates.stop();
     }
 }

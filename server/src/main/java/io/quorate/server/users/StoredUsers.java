@@ -3,6 +3,7 @@ package io.quorate.server.users;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.Features;
@@ -16,6 +17,7 @@ import io.quorate.server.status.EngineReport;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,7 +48,18 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
     /** The peers' highest revision before the last linearizable read began. */
     private final AtomicLong confirmedFor = new AtomicLong(NEVER);
 
-    StoredUsers(KvGroup group, VersionedStore store, EngineReport report) {
+    /** As {@link #confirmedFor}, for the last attempt that has ended, whether or not it failed. */
+    private final AtomicLong triedFor = new AtomicLong(NEVER);
+
+    /** In a further namespace, the users of {@code default}, which decide who operates it. */
+    private final Optional<StoredUsers> ofDefault;
+
+    StoredUsers(
+            KvGroup group,
+            VersionedStore store,
+            EngineReport report,
+            Optional<NamespaceHome> home) {
+        this.ofDefault = home.map(namespace -> namespace.node().getBean(StoredUsers.class));
         this.feed =
                 new RecordFeed(
                         Features.USERS_PROGRAM, group, store, record -> adopt(tableOf(record)));
@@ -74,7 +87,7 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
      * long before it has caught up, or has installed a snapshot.
      */
     private void followPeers() {
-        if (confirmedFor.get() != NEVER && !isCurrent()) {
+        if (confirmedFor.get() != NEVER && !isConfirmed()) {
             tryToConfirm();
         }
     }
@@ -101,7 +114,25 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
                             adopt(table);
                             confirmedFor.accumulateAndGet(ofPeers, Math::max);
                             return table;
-                        });
+                        })
+                .thenCompose(table -> tryDefault().thenApply(tried -> table));
+    }
+
+    /** Tries once for each revision, since a further namespace must serve without that quorum. */
+    private CompletionStage<Void> tryDefault() {
+        return ofDefault
+                .filter(users -> !users.hasTried())
+                .map(StoredUsers::tryAndRemember)
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private CompletionStage<Void> tryAndRemember() {
+        long ofPeers = peers.usersRevision();
+        return tryToConfirm().thenRun(() -> triedFor.accumulateAndGet(ofPeers, Math::max));
+    }
+
+    private boolean hasTried() {
+        return isConfirmed() || triedFor.get() >= peers.usersRevision();
     }
 
     /** A table that cannot be read has no users, and admits nobody. */
@@ -134,6 +165,22 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
         return index().table().getRevision();
     }
 
+    /**
+     * The copy that other namespaces rely on. It admits nobody while it is known to be outdated,
+     * and could not be renewed.
+     */
+    UserIndex indexUnlessOutdated() {
+        long ofPeers = peers.usersRevision();
+        return Math.max(confirmedFor.get(), revision()) < ofPeers && triedFor.get() >= ofPeers
+                ? UserIndex.CLOSED
+                : index();
+    }
+
+    /** 0 in {@code default} itself. */
+    long revisionOfDefault() {
+        return ofDefault.isPresent() ? ofDefault.get().revision() : 0;
+    }
+
     RecordCalls calls() {
         return calls;
     }
@@ -144,6 +191,10 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
 
     @Override
     public boolean isCurrent() {
+        return isConfirmed() && (ofDefault.isEmpty() || ofDefault.get().hasTried());
+    }
+
+    private boolean isConfirmed() {
         long confirmed = confirmedFor.get();
         return confirmed != NEVER && Math.max(confirmed, revision()) >= peers.usersRevision();
     }

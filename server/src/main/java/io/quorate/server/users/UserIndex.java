@@ -31,6 +31,9 @@ public final class UserIndex {
 
     public static final UserIndex EMPTY = new UserIndex(UserTable.getDefaultInstance());
 
+    static final UserIndex CLOSED =
+            new UserIndex(UserTable.newBuilder().setRevision(1).setLoginRequired(true).build());
+
     /** Followed by its name, this is the token of a user who logs in with any password. */
     static final String ANY_PASSWORD = "any-password:";
 

@@ -9,54 +9,97 @@ import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.server.audit.NodeAudit;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the stored users: reads the table, edits it, and stores it unless it has changed. */
+/**
+ * Changes the stored users of one namespace: reads the table, edits it, and stores it unless it has
+ * changed. No thread waits for the group, since all namespaces share one. Thread-safe.
+ */
 final class UserUpdates {
 
     private static final int ATTEMPTS_MAX = 20;
 
-    /** Longer than the retries of a call, which end by themselves unless the node stops. */
-    private static final long CALL_SECONDS_MAX = 60;
-
     private final StoredUsers stored;
     private final Callers callers;
     private final NodeAudit audit;
+    private final UserThreads threads;
+    private final Turns turns = new Turns();
 
-    UserUpdates(StoredUsers stored, Callers callers, NodeAudit audit) {
+    /**
+     * What the running change waits for. Such calls end by themselves, unless the replica stops.
+     */
+    private volatile Runnable abandon = () -> {};
+
+    private volatile boolean isStopped;
+
+    UserUpdates(StoredUsers stored, Callers callers, NodeAudit audit, UserThreads threads) {
         this.stored = stored;
         this.callers = callers;
         this.audit = audit;
+        this.threads = threads;
     }
 
-    /** Blocks. Only one thread may call it. */
-    UserTable apply(Requester who, Consumer<UserEditor> edit) {
-        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-            UserTable before = await(stored.read(), false);
-            UserEditor editor = new UserEditor(before);
-            edit.accept(editor);
-            UserTable after = editor.table();
-            if (after.equals(before)) {
-                return before;
-            }
-            requireNewNamesAreFree(before, after);
-            OptionalLong revision = write(who, before, after);
-            if (revision.isPresent()) {
-                UserTable result = after.toBuilder().setRevision(revision.getAsLong()).build();
-                stored.adopt(result);
-                await(stored.calls().awaitMembers(), true);
-                return result;
-            }
+    CompletionStage<UserTable> apply(Requester who, Consumer<UserEditor> edit) {
+        return turns.take("", () -> attempt(who, edit, 1));
+    }
+
+    private CompletionStage<UserTable> attempt(
+            Requester who, Consumer<UserEditor> edit, int number) {
+        if (number > ATTEMPTS_MAX) {
+            throw KvFailure.answer(
+                    KvErrorCode.CONFLICT, "others keep changing the users; try again", false);
         }
-        throw KvFailure.answer(
-                KvErrorCode.CONFLICT, "others keep changing the users; try again", false);
+        return untilStopped(stored::read, false)
+                .thenCompose(
+                        before ->
+                                untilStopped(() -> edited(before, edit), false)
+                                        .thenCompose(after -> store(who, before, after)))
+                .thenCompose(
+                        result ->
+                                result.isPresent()
+                                        ? CompletableFuture.completedStage(result.get())
+                                        : attempt(who, edit, number + 1));
+    }
+
+    private CompletionStage<UserTable> edited(UserTable before, Consumer<UserEditor> edit) {
+        Supplier<UserTable> step =
+                () -> {
+                    UserEditor editor = new UserEditor(before);
+                    edit.accept(editor);
+                    UserTable after = editor.table();
+                    requireNewNamesAreFree(before, after);
+                    return after;
+                };
+        return callers.namespace().isPresent() ? threads.updateBriefly(step) : threads.update(step);
+    }
+
+    /** The stored table; empty if another change came first. */
+    private CompletionStage<Optional<UserTable>> store(
+            Requester who, UserTable before, UserTable after) {
+        if (after.equals(before)) {
+            return CompletableFuture.completedStage(Optional.of(before));
+        }
+        return write(who, before, after)
+                .thenCompose(
+                        revision ->
+                                revision.isEmpty()
+                                        ? CompletableFuture.completedStage(Optional.empty())
+                                        : spread(
+                                                after.toBuilder()
+                                                        .setRevision(revision.getAsLong())
+                                                        .build()));
+    }
+
+    private CompletionStage<Optional<UserTable>> spread(UserTable table) {
+        stored.adopt(table);
+        return untilStopped(stored.calls()::awaitMembers, true)
+                .thenApply(all -> Optional.of(table));
     }
 
     private void requireNewNamesAreFree(UserTable before, UserTable after) {
@@ -73,27 +116,26 @@ final class UserUpdates {
         }
     }
 
-    private OptionalLong write(Requester who, UserTable before, UserTable after) {
+    private CompletionStage<OptionalLong> write(Requester who, UserTable before, UserTable after) {
         List<UserChanges.Change> changes = UserChanges.between(before, after);
-        OptionalLong revision;
-        try {
-            revision =
-                    await(
-                            stored.calls()
-                                    .write(
-                                            after.getRevision(),
-                                            after.toBuilder().clearRevision().build()),
-                            true);
-        } catch (KvFailure e) {
-            changes.forEach(change -> audit.recordAlways(who, event(change, e)));
-            throw e;
-        }
-        revision.ifPresent(
-                version ->
-                        changes.forEach(
-                                change ->
-                                        audit.recordAlways(who, event(change, null).at(version))));
-        return revision;
+        return untilStopped(
+                        () ->
+                                stored.calls()
+                                        .write(
+                                                after.getRevision(),
+                                                after.toBuilder().clearRevision().build()),
+                        true)
+                .whenComplete(
+                        (revision, failure) -> {
+                            for (UserChanges.Change change : changes) {
+                                if (failure != null) {
+                                    audit.recordAlways(who, event(change, KvFailure.of(failure)));
+                                } else if (revision.isPresent()) {
+                                    audit.recordAlways(
+                                            who, event(change, null).at(revision.getAsLong()));
+                                }
+                            }
+                        });
     }
 
     private static AuditEvent event(UserChanges.Change change, @Nullable KvFailure failure) {
@@ -104,17 +146,36 @@ final class UserUpdates {
                 AuditEvent.Outcome.of(failure));
     }
 
-    private static <T> T await(CompletionStage<T> call, boolean mayHaveWritten) {
-        try {
-            return call.toCompletableFuture().get(CALL_SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw KvFailure.of(Objects.requireNonNullElse(e.getCause(), e));
-        } catch (TimeoutException e) {
-            throw KvFailure.answer(
-                    KvErrorCode.TIMEOUT, "the users were not changed in time", mayHaveWritten);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw KvFailure.answer(KvErrorCode.CLOSED, "this node is stopping", mayHaveWritten);
+    private <T> CompletionStage<T> untilStopped(
+            Supplier<? extends CompletionStage<T>> call, boolean mayHaveWritten) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Runnable fail =
+                () ->
+                        result.completeExceptionally(
+                                KvFailure.answer(
+                                        KvErrorCode.CLOSED,
+                                        "this node is stopping",
+                                        mayHaveWritten));
+        abandon = fail;
+        if (isStopped) {
+            fail.run();
+        } else {
+            call.get()
+                    .whenComplete(
+                            (value, failure) -> {
+                                if (failure == null) {
+                                    result.complete(value);
+                                } else {
+                                    result.completeExceptionally(failure);
+                                }
+                            });
         }
+        return result;
+    }
+
+    /** Fails the running change, and all later ones. */
+    void stop() {
+        isStopped = true;
+        abandon.run();
     }
 }

@@ -23,7 +23,6 @@ class LoginsTest {
     private UserIndex users = withPassword("right");
     private final Logins logins =
             new Logins(
-                    () -> users,
                     scheduler,
                     (secrets, sha256, isTooLate) -> {
                         hashes.incrementAndGet();
@@ -47,7 +46,7 @@ class LoginsTest {
         CompletableFuture<KvToken> result =
                 logins.check(
                         Optional.of(com.google.common.net.InetAddresses.forString(address)),
-                        user,
+                        account("default", user),
                         Bytes.utf8(password));
         scheduler.advance(0);
         return result;
@@ -91,14 +90,13 @@ class LoginsTest {
         List<CompletableFuture<KvToken>> running = new ArrayList<>();
         Logins slow =
                 new Logins(
-                        () -> users,
                         scheduler,
                         (secrets, sha256, isTooLate) -> {
                             running.add(new CompletableFuture<>());
                             return running.get(running.size() - 1);
                         });
-        slow.check(Optional.empty(), "shop", Bytes.EMPTY);
-        slow.check(Optional.empty(), "other", Bytes.EMPTY);
+        slow.check(Optional.empty(), account("default", "shop"), Bytes.EMPTY);
+        slow.check(Optional.empty(), account("default", "other"), Bytes.EMPTY);
         scheduler.advance(0);
         assertThat(running).hasSize(1);
         running.get(0).complete(KvToken.of("wrong"));
@@ -111,5 +109,35 @@ class LoginsTest {
             logIn("2001:db8::" + i, "user" + i, "guess");
         }
         assertThat(hashes).hasValue(1);
+    }
+
+    private Logins.Account account(String namespace, String user) {
+        return new Logins.Account(namespace, () -> users, user);
+    }
+
+    @Test
+    void namespacesTakeTurnsAtTheHash() {
+        List<Bytes> hashed = new ArrayList<>();
+        List<CompletableFuture<KvToken>> running = new ArrayList<>();
+        Logins slow =
+                new Logins(
+                        scheduler,
+                        (secrets, sha256, isTooLate) -> {
+                            hashed.add(sha256);
+                            running.add(new CompletableFuture<>());
+                            return running.get(running.size() - 1);
+                        });
+        for (int i = 1; i <= 20; i++) {
+            slow.check(
+                    Optional.of(com.google.common.net.InetAddresses.fromInteger(i)),
+                    account("busy", "shop"),
+                    Bytes.EMPTY);
+        }
+        slow.check(Optional.empty(), account("calm", "shop"), Bytes.utf8("calm"));
+        scheduler.advance(0);
+        running.get(0).complete(KvToken.of("wrong"));
+        assertThat(hashed)
+                .containsExactly(
+                        Passwords.sha256(Bytes.EMPTY), Passwords.sha256(Bytes.utf8("calm")));
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.kv.protocol.access;
 import com.google.protobuf.ByteString;
 import io.quorate.admin.v1.Secrets;
 import io.quorate.api.Bytes;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvToken;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -50,8 +52,18 @@ public final class Passwords {
         return digest(loginToken(secrets, sha256));
     }
 
-    /** Derives the login token from a password's SHA-256. Takes a fraction of a second. */
+    /**
+     * Derives the login token from a password's SHA-256. Takes a fraction of a second.
+     *
+     * @throws KvFailure if the thread is interrupted
+     */
     public static KvToken loginToken(Secrets secrets, Bytes sha256) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw KvFailure.answer(
+                    KvErrorCode.INVALID_OPERATION,
+                    "these passwords take too long to hash; change fewer at a time",
+                    false);
+        }
         PBEKeySpec derivation =
                 new PBEKeySpec(
                         sha256.toHex().toCharArray(),

@@ -1,0 +1,95 @@
+package io.quorate.server.users;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.admin.v1.StoredUser;
+import io.quorate.api.Bytes;
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.Passwords;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.access.UserEditor;
+import io.quorate.server.config.AuditConfig;
+import io.quorate.server.node.TestNamespaces;
+import io.quorate.server.node.TestNodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(240)
+class NamespaceUsersTest {
+
+    private static final KvCaller CALLER = KvCaller.ofPeer(null, null);
+    private static final Requester WHO = new Requester("tester", "", "resp", "");
+
+    @TempDir Path directory;
+
+    private static CompletableFuture<?> add(AccessControl access, String name, String password) {
+        return access.changeUsers(
+                        WHO,
+                        editor -> {
+                            StoredUser.Builder user = UserEditor.newUser(name).setRole("write");
+                            user.getSecretsBuilder()
+                                    .addPasswords(
+                                            Passwords.stored(
+                                                    user.getSecrets(), Bytes.utf8(password)));
+                            editor.put(user.build());
+                        })
+                .toCompletableFuture();
+    }
+
+    private static String logIn(AccessControl access, String user, String password) {
+        KvToken token =
+                access.logIn(WHO, CALLER, user, Bytes.utf8(password)).toCompletableFuture().join();
+        assertThat(token.secret()).startsWith("shop.");
+        return access.identify(CALLER.withToken(Optional.of(token))).user();
+    }
+
+    @Test
+    void usersOfANamespaceNeedOnlyItsOwnQuorum() throws IOException {
+        try (TestNodes nodes = TestNodes.replicated(directory, 3)) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            nodes.leader();
+            namespaces.create("shop", "raft", 1);
+            namespaces.create("stuck", "raft", 1, 2, 3);
+            nodes.stop(2);
+            nodes.stop(3);
+
+            AccessControl stuck = namespaces.part(1, "stuck", NodeAccess.class);
+            CompletableFuture<?> last =
+                    Stream.generate(() -> add(stuck, "bob", "b"))
+                            .limit(100)
+                            .reduce((earlier, later) -> later)
+                            .orElseThrow();
+            AccessControl shop = namespaces.part(1, "shop", NodeAccess.class);
+            add(shop, "alice", "a").join();
+            add(shop, "default", "d").join();
+            assertThat(last).isNotDone();
+
+            assertThat(logIn(shop, "shop.alice", "a")).isEqualTo("alice");
+            assertThat(logIn(shop, "alice", "a")).isEqualTo("alice");
+            assertThat(logIn(shop, "default", "shop.d")).isEqualTo("default");
+            assertThatThrownBy(() -> logIn(shop, "shop.alice", "d")).hasMessageContaining("wrong");
+            assertThat(shop.isCurrent()).isTrue();
+            assertThat(shop.audit().refusals()).hasSize(1);
+            assertThat(namespaces.part(1, NodeAccess.class).audit().refusals()).isEmpty();
+
+            Path audit = AuditConfig.of(nodes.node(1).config()).file();
+            nodes.stop(1);
+            assertThat(last).isCompletedExceptionally();
+            assertThat(Files.readAllLines(audit))
+                    .anyMatch(
+                            line ->
+                                    line.contains("add user")
+                                            && line.matches(".*\"namespace\": ?\"shop\".*"));
+        }
+    }
+}
