@@ -98,7 +98,14 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
         kubernetes.check(run.given());
         if (!endpoints.nameCluster()) {
             String why = "is for a running cluster, which --endpoints or --dir names";
-            run.given().refuse(why, "--tls", "--tls-trust", "--tls-certificate", "--tls-key");
+            run.given()
+                    .refuse(
+                            why,
+                            "--namespace",
+                            "--tls",
+                            "--tls-trust",
+                            "--tls-certificate",
+                            "--tls-key");
             run.given()
                     .ignore(
                             "on a cluster that this command starts",

@@ -113,7 +113,8 @@ final class ClusterDigestCommand extends ClusterCommand {
     private void printAdvice(NodeReplies nodes) {
         nodes.verdict().concerns().stream()
                 .filter(concern -> CONCERNS.contains(concern.kind()))
-                .map(concern -> concern.advice(endpoints().again()))
+                .map(concern -> concern.advice(endpoints().sameCluster()))
+                .map(endpoints()::inNamespace)
                 .distinct()
                 .forEach(out()::println);
     }

@@ -4,6 +4,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.admin.v1.FoundReply;
 import io.quorate.api.Member;
 import io.quorate.cli.command.ConfigFiles;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.SetOption;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Option;
             "  quorate cluster found --config /etc/quorate/quorate.toml --node 2 --json"
         })
 @Uses({Uses.CONNECTION, Uses.JSON})
-final class ClusterFoundCommand extends ClusterCommand {
+final class ClusterFoundCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
     @Option(
             names = "--config",

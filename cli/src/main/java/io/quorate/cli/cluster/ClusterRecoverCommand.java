@@ -5,6 +5,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.backup.FolderRecovery;
 import io.quorate.cli.command.ConfigFiles;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.UsageException;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Option;
             "  quorate cluster recover --dir my-cluster --name second --yes --json",
             "  quorate cluster recover --data data-1 data-2 data-3"
         })
-final class ClusterRecoverCommand extends ClusterCommand {
+final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
     private static final Pattern RECOVERED = Pattern.compile("(.{1,50}?)(?:-r(\\d{1,6}))?");
 

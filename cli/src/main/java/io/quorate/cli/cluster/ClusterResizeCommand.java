@@ -2,6 +2,7 @@ package io.quorate.cli.cluster;
 
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "  quorate cluster resize 5",
             "  quorate cluster resize 3 --dir my-cluster --json"
         })
-final class ClusterResizeCommand extends ClusterCommand {
+final class ClusterResizeCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
     /** Each voter is a process on this machine, so a larger number is probably a typing error. */
     private static final int VOTERS_MAX = 31;

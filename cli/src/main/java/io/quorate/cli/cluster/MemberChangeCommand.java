@@ -2,6 +2,7 @@ package io.quorate.cli.cluster;
 
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A command that changes the membership for one node, and prints the new membership. */
-abstract class MemberChangeCommand extends ClusterCommand {
+abstract class MemberChangeCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
     @Parameters(paramLabel = "NODE", description = "The number of the node.")
     private String node = "";

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
@@ -90,13 +91,14 @@ final class StatusText {
             }
         }
         if (clusters.size() == 1) {
-            remedies(nodes, endpoints.again()).forEach(line -> out.println(TypedName.in(line)));
+            Consumer<String> print = line -> out.println(TypedName.in(endpoints.inNamespace(line)));
+            remedies(nodes, endpoints.sameCluster()).forEach(print);
             advice(
                             nodes,
                             endpoints.target()::canRestart,
                             endpoints.target()::isWiped,
-                            endpoints.again())
-                    .ifPresent(line -> out.println(TypedName.in(line)));
+                            endpoints.sameCluster())
+                    .ifPresent(print);
         }
     }
 

@@ -69,8 +69,14 @@ public final class CommandRunner {
                 return help;
             }
             List<CommandLine> commands = parsed.asCommandLineList();
-            GivenOptions given =
-                    GivenOptions.of(commands.get(commands.size() - 1).getCommandSpec());
+            CommandSpec command = commands.get(commands.size() - 1).getCommandSpec();
+            try {
+                Endpoints.of(command)
+                        .ifPresent(endpoints -> endpoints.requireUseOfNamespace(command));
+            } catch (UsageException e) {
+                throw new CommandLine.ExecutionException(command.commandLine(), e.getMessage(), e);
+            }
+            GivenOptions given = GivenOptions.of(command);
             given.keepRepeatedFlags();
             given.warnAboutIgnored();
             return new CommandLine.RunLast().execute(parsed);

@@ -2,11 +2,13 @@ package io.quorate.cli.command;
 
 import io.quorate.api.ReplicaNode;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.protocol.access.NamespacePrefix;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,9 @@ import picocli.CommandLine.ScopeType;
 
 /** The options that select a cluster and describe how to connect to it. */
 final class ConnectionOptions {
+    static final String NAMESPACE = "--namespace";
+    static final String NAMESPACE_VARIABLE = "QUORATE_NAMESPACE";
+
     private static final int TIMEOUT_SECONDS = 10;
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(TIMEOUT_SECONDS);
 
@@ -38,6 +43,14 @@ final class ConnectionOptions {
                             + " precedence (default: $QUORATE_DIR, or else quorate-cluster, if it"
                             + " exists, or else localhost).")
     @Nullable Path directory;
+
+    @Option(
+            names = NAMESPACE,
+            paramLabel = "NAME",
+            scope = ScopeType.INHERIT,
+            description =
+                    "The namespace (default: $QUORATE_NAMESPACE, or else that of the token, the certificate or the port).")
+    @Nullable String namespace;
 
     @Option(
             names = "--group",
@@ -124,12 +137,35 @@ final class ConnectionOptions {
      */
     boolean isAnyGiven(String usualProtocol) {
         return namesCluster()
+                || namespace != null
                 || group != null
                 || timeoutSeconds != null
                 || isTlsGiven()
                 || tokenFile != null
                 || plainToken
                 || !protocol.equals(usualProtocol);
+    }
+
+    /** The namespace that the option or else the environment names. */
+    Optional<String> namespace(Map<String, String> environment) {
+        Optional<String> name =
+                Optional.ofNullable(namespace)
+                        .or(() -> Variables.value(environment, NAMESPACE_VARIABLE));
+        if (name.isPresent() && !NamespacePrefix.isName(name.get())) {
+            throw new UsageException(
+                    namespaceSource()
+                            + " is not 1 to 63 lower case letters, digits and -, with no - at either end");
+        }
+        if (name.isPresent() && group != null) {
+            throw new UsageException(
+                    namespaceSource()
+                            + " is for servers, and --group for applications: leave one out");
+        }
+        return name;
+    }
+
+    String namespaceSource() {
+        return namespace == null ? NAMESPACE_VARIABLE : NAMESPACE;
     }
 
     /** The value of {@code --group}; empty if it was not given. */

@@ -21,7 +21,8 @@ record Credentials(
     static final String TOKEN_FILE = "QUORATE_TOKEN_FILE";
 
     KvSecurity security() {
-        KvSecurity security = new KvSecurity(tls(), token(), options.plainToken, false);
+        KvSecurity plain = new KvSecurity(tls(), token(), options.plainToken, false);
+        KvSecurity security = options.namespace(environment).map(plain::inNamespace).orElse(plain);
         OptionalInt group = options.group();
         return group.isPresent() ? security.inGroup(group.getAsInt()) : security;
     }

@@ -5,6 +5,7 @@ import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /**
@@ -27,6 +29,9 @@ public final class Endpoints {
      * --dir} is given.
      */
     public interface AskedByNameOnly {}
+
+    /** Marks a command that concerns all namespaces, and so refuses to be given one. */
+    public interface WholeCluster {}
 
     @Mixin private ConnectionOptions options = new ConnectionOptions();
 
@@ -96,6 +101,30 @@ public final class Endpoints {
         return options.group();
     }
 
+    /** The further namespace that {@code --namespace} or the environment names. */
+    public Optional<String> namespace() {
+        return effective()
+                .options
+                .namespace(System.getenv())
+                .filter(name -> !name.equals(NamespaceRouter.DEFAULT));
+    }
+
+    /** Refuses a command that would ignore the namespace, and act on all of them. */
+    void requireUseOfNamespace(CommandSpec invoked) {
+        OptionSpec option = invoked.findOption(ConnectionOptions.NAMESPACE);
+        boolean isIgnored =
+                invoked.userObject() instanceof WholeCluster
+                        || (option != null && InheritedOptions.isUnused(invoked, option));
+        if (isIgnored && namespace().isPresent()) {
+            throw new UsageException(
+                    "'%s' is not for one namespace, but %s names %s: nothing was done"
+                            .formatted(
+                                    invoked.name(),
+                                    effective().options.namespaceSource(),
+                                    namespace().get()));
+        }
+    }
+
     public TargetCluster target() {
         if (target == null) {
             target =
@@ -109,8 +138,28 @@ public final class Endpoints {
         return target;
     }
 
-    /** The options to append to a suggested command, so that it selects the same cluster. */
+    /**
+     * The options to append to a suggested command, so that it selects the same cluster and
+     * namespace.
+     */
     public String again() {
+        return sameCluster() + sameNamespace();
+    }
+
+    /** Adds the namespace to advice that ends with a command, if that command takes one. */
+    public String inNamespace(String advice) {
+        return advice.matches(
+                        ".*: quorate (kv|status|cluster (digest|explain|members|snapshot|status|switch-engine|transfer))\\b.*")
+                ? advice + sameNamespace()
+                : advice;
+    }
+
+    private String sameNamespace() {
+        return options.namespace == null ? "" : " --namespace " + options.namespace;
+    }
+
+    /** As {@link #again}, for a suggested command that is not for one namespace. */
+    public String sameCluster() {
         if (options.directory != null) {
             return " --dir " + ShellWord.of(new ClusterFolder(options.directory).path());
         }
@@ -124,7 +173,7 @@ public final class Endpoints {
     String diagnose() {
         ConnectionDiagnosis diagnosis =
                 new ConnectionDiagnosis(lastConfig == null ? config() : lastConfig);
-        return diagnosis.reason() + "; " + diagnosis.advice(target().isStartable(), again());
+        return diagnosis.reason() + "; " + diagnosis.advice(target().isStartable(), sameCluster());
     }
 
     /** The timeout of the command. */

@@ -19,6 +19,8 @@ public @interface Uses {
     /** Stands for all options that select a cluster and connect to it. */
     String CONNECTION = "the connection options";
 
+    String NAMESPACE = ConnectionOptions.NAMESPACE;
+
     String JSON = CommonOptions.JSON;
 
     /** The long names of the options. */

@@ -17,7 +17,7 @@ public final class Variables {
 
     /** The variables that a client of a cluster reads, without the prefix. */
     private static final List<String> OF_CLIENTS =
-            List.of("ENDPOINTS", "DIR", "TOKEN", "TOKEN_FILE");
+            List.of("ENDPOINTS", "DIR", "NAMESPACE", "TOKEN", "TOKEN_FILE");
 
     private Variables() {}
 

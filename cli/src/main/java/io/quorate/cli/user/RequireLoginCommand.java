@@ -47,7 +47,10 @@ final class RequireLoginCommand extends UsersCommand {
     }
 
     private static void require(UserEditor editor) {
-        if (editor.original().getUsersList().stream().noneMatch(RequireLoginCommand::administers)) {
+        // Operators can administer any further namespace.
+        if (editor.original().getNamespace().isEmpty()
+                && editor.original().getUsersList().stream()
+                        .noneMatch(RequireLoginCommand::administers)) {
             throw new UsageException(
                     "no stored user could administer the cluster then; first run 'quorate user add NAME --role admin'");
         }

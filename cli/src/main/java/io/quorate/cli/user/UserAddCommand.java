@@ -69,8 +69,9 @@ final class UserAddCommand extends UserCommand {
             report(UserText.json(added), UserText.text(added));
             return ExitCode.DONE;
         }
-        KvToken token = NewToken.make(name);
-        user.getSecretsBuilder().addTokens(NewToken.stored(token));
+        KvToken plain = NewToken.make(name);
+        user.getSecretsBuilder().addTokens(NewToken.stored(plain));
+        KvToken token = withPrefix(plain);
         StoredUser added = newToken.saveAnd(token, () -> add(user));
         report(
                 newToken.addTo(UserText.json(added), token),

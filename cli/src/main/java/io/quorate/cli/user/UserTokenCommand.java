@@ -37,12 +37,13 @@ final class UserTokenCommand extends UserCommand {
 
     @Override
     public Integer call() throws IOException {
-        KvToken token = NewToken.make(name);
+        KvToken plain = NewToken.make(name);
         Secrets.Token stored =
-                NewToken.stored(token)
+                NewToken.stored(plain)
                         .setUntilMillis(
                                 OptionValues.expiry(days).map(Instant::toEpochMilli).orElse(0L))
                         .build();
+        KvToken token = withPrefix(plain);
         newToken.saveAnd(
                 token, () -> changed((editor, user) -> add(user.getSecretsBuilder(), stored)));
         report(newToken.addTo(new Json().put("name", name), token), newToken.text(token));

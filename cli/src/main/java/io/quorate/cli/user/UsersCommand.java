@@ -7,7 +7,9 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.Grants;
+import io.quorate.kv.protocol.access.NamespacePrefix;
 import io.quorate.kv.protocol.access.UserEditor;
 import java.util.function.Consumer;
 import picocli.CommandLine.ParentCommand;
@@ -20,6 +22,16 @@ abstract class UsersCommand extends BaseCommand {
 
     final KvAdmin connect() {
         return group.endpoints().connectAdmin();
+    }
+
+    /** A token as its user gets it: with the prefix of the namespace that this command reaches. */
+    final KvToken withPrefix(KvToken token) {
+        try (KvAdmin admin = connect()) {
+            String namespace = admin.users().getNamespace();
+            return namespace.isEmpty()
+                    ? token
+                    : KvToken.of(NamespacePrefix.add(namespace, token.secret()));
+        }
     }
 
     /** Changes the stored users, and returns them. The edit may run more than once. */
