@@ -53,6 +53,9 @@ public final class Catalog implements NodeService {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Copy copy = new Copy(NamespaceCatalog.getDefaultInstance());
 
+    /** The newest catalog that was applied, read or written since the start. Guarded by this. */
+    private NamespaceCatalog seen = NamespaceCatalog.getDefaultInstance();
+
     @Inject
     Catalog(KvGroup group, VersionedStore store, EngineReport report) {
         this(group, store, report::missingVoters);
@@ -99,7 +102,7 @@ public final class Catalog implements NodeService {
 
     /** Reads the catalog linearizably, with retries. Fails only with a {@link KvFailure}. */
     public CompletionStage<NamespaceCatalog> read() {
-        return calls.read().thenApply(record -> adopt(decode(record)));
+        return calls.read().thenApply(record -> confirm(decode(record)));
     }
 
     /**
@@ -152,10 +155,31 @@ public final class Catalog implements NodeService {
     }
 
     private synchronized NamespaceCatalog adopt(NamespaceCatalog catalog) {
-        if (catalog.getRevision() > known().getRevision()) {
-            copy = new Copy(catalog);
-            listeners.forEach(listener -> scheduler.after(0, listener));
+        if (catalog.getRevision() > seen.getRevision()) {
+            seen = catalog;
         }
+        assume(catalog);
         return catalog;
+    }
+
+    /** Takes a newer catalog for this node's copy, until the next {@link #read} at the latest. */
+    synchronized void assume(NamespaceCatalog catalog) {
+        if (catalog.getRevision() > known().getRevision()) {
+            publish(catalog);
+        }
+    }
+
+    /** A recovery may have taken the stored catalog back behind an assumed one. */
+    private synchronized NamespaceCatalog confirm(NamespaceCatalog current) {
+        adopt(current);
+        if (!known().equals(seen)) {
+            publish(seen);
+        }
+        return current;
+    }
+
+    private void publish(NamespaceCatalog catalog) {
+        copy = new Copy(catalog);
+        listeners.forEach(listener -> scheduler.after(0, listener));
     }
 }

@@ -117,7 +117,8 @@ public final class Router implements NamespaceRouter {
 
     /** Why a namespace is not served; empty unless the caller is an operator. */
     private Optional<KvFailure> absence(String namespace, KvCaller caller) {
-        if (!usersOfDefault.identify(caller.inNamespace(DEFAULT)).isOperator()) {
+        if (!usersOfDefault.isCurrent()
+                || !usersOfDefault.identify(caller.inNamespace(DEFAULT)).isOperator()) {
             return Optional.empty();
         }
         Optional<Namespace> entry = entry(namespace);

@@ -32,6 +32,7 @@ import io.quorate.kv.v1.WriteRequest;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.status.ServingCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +111,36 @@ class NamespaceRoutingTest {
                                             .handle((reply, failure) -> failure != null)
                                             .join()
                                     && !local.isConnected());
+        }
+    }
+
+    @Test
+    void namespacesServeWhileDefaultHasNoQuorumEvenAfterACrash() throws IOException {
+        try (TestNodes nodes =
+                TestNodes.replicated(
+                        directory, 4, "consensus.engine=raft", "consensus.storage=wal")) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            namespaces.create("shop", "raft", 1, 2, 3);
+            namespaces.create("jobs", "paxos", 2);
+            int port = consecutivePorts(8);
+            namespaces.edit(1, "shop", shop -> shop.putPorts("grpc", port));
+            namespaces.edit(1, "jobs", jobs -> jobs.putPorts("grpc", port + 4));
+            List<KvConnection> atFirst =
+                    List.of(
+                            connect("localhost:" + port, KvSecurity.NONE),
+                            connect("localhost:" + (port + 4), KvSecurity.NONE));
+            atFirst.forEach(connection -> call(connection, KvMethod.WRITE, put("k0", 1)));
+
+            IntStream.of(4, 3, 2, 1).forEach(node -> nodes.node(node).kill());
+            IntStream.of(4, 3, 2, 1).forEach(nodes::stop);
+            nodes.start(1);
+            nodes.start(2);
+
+            for (KvConnection connection : atFirst) {
+                call(connection, KvMethod.WRITE, put("k1", 1));
+                assertThat(call(connection, KvMethod.GET, GET).getFound()).isTrue();
+            }
+            assertThat(namespaces.part(1, ServingCheck.class).state().isServing()).isFalse();
         }
     }
 
