@@ -236,6 +236,30 @@ groups:
         annotations:
           summary: "the backups of {{ $labels.cluster }} have had no snapshot for {{ $value | humanizeDuration }}"
           runbook: docs/RUNBOOKS.md#quoratebackupsnapshotold
+      - alert: QuorateNamespaceNoLeader
+        expr: |
+          max by (cluster, name) (
+            (quorate_namespace_has_leader and quorate_namespace_ready == 1)
+              * on (job, instance) group_left (cluster) quorate_node_info
+          ) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "no node leads the namespace {{ $labels.name }} of {{ $labels.cluster }}"
+          runbook: docs/RUNBOOKS.md#quoratenamespacenoleader
+      - alert: QuorateNamespaceNearQuota
+        expr: |
+          max by (cluster, name) (
+            quorate_namespace_bytes / quorate_namespace_quota_bytes
+              * on (job, instance) group_left (cluster) quorate_node_info
+          ) > 0.9
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the namespace {{ $labels.name }} of {{ $labels.cluster }} has used most of its quota"
+          runbook: docs/RUNBOOKS.md#quoratenamespacenearquota
       - alert: QuorateNeedsAttention
         expr: quorate_concerns{kind!~"certificate-expiry|snapshot-room|member-behind|cluster-time|backup"} > 0
         for: 1m

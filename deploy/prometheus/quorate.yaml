@@ -9,5 +9,6 @@ scrape_configs:
     #   scheme: https
     #   tls_config: { ca_file: my-cluster/tls/ca.crt }
     #   authorization: { credentials_file: my-cluster/tokens/read.token }
+    # The metrics of namespaces need the token of an operator, such as one with the role monitor.
     static_configs:
       - targets: ["localhost:9400", "localhost:9401", "localhost:9402"]

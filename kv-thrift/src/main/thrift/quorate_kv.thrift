@@ -547,6 +547,8 @@ struct StatusReply {
   130: map<string,i64> protocol_keys
   // Present only if the node has scheduled backups.
   140: optional BackupProgress backup
+  // The namespace that this status is about; empty for default.
+  150: optional string namespace_name
 }
 
 struct SetFaultRequest {

@@ -2,8 +2,12 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.v1.CreateNamespaceRequest;
+import io.quorate.admin.v1.Namespace;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
+import io.quorate.bench.load.Poll;
+import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.server.config.Config;
@@ -16,6 +20,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,14 +40,58 @@ record MetricReference(String scrape) {
             Pattern.compile("(?m)^# HELP (quorate_\\w+) (.*)\\n# TYPE \\w+ (\\w+)$");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
 
-    /** Starts one of three members, with every client protocol, and asks it. */
-    static MetricReference ofANode(Path directory) throws IOException {
+    private interface Use {
+        void accept(KvClientConfig node) throws InterruptedException;
+    }
+
+    /** Asks one of three members, with every client protocol, and a node with a namespace. */
+    static MetricReference ofANode(Path directory) throws IOException, InterruptedException {
+        String ofMember =
+                scrape(
+                        directory.resolve("member"),
+                        3,
+                        config -> {
+                            // The series of a command appear with its first request.
+                            try (KvClient client = KvClient.create(config)) {
+                                client.ping(Bytes.EMPTY).join();
+                            }
+                        });
+        String ofHost = scrape(directory.resolve("host"), 1, MetricReference::useANamespace);
+        return new MetricReference(
+                ofMember
+                        + ofHost.lines()
+                                .filter(line -> line.contains("quorate_namespace_"))
+                                .collect(Collectors.joining("\n", "", "\n")));
+    }
+
+    private static void useANamespace(KvClientConfig config) throws InterruptedException {
+        try (KvAdmin admin = KvAdmin.create(config);
+                KvClient client = KvClient.create(config.inNamespace("shop"))) {
+            admin.namespaces()
+                    .create(
+                            CreateNamespaceRequest.newBuilder()
+                                    .setNamespace(Namespace.newBuilder().setName("shop").setId(1))
+                                    .build());
+            Poll.until(
+                    Duration.ofSeconds(90),
+                    () ->
+                            client.ping(Bytes.EMPTY)
+                                    .handle((reply, failure) -> failure == null)
+                                    .join(),
+                    () -> "the namespace does not serve");
+        }
+    }
+
+    private static String scrape(Path directory, int nodes, Use use)
+            throws IOException, InterruptedException {
         StringBuilder members = new StringBuilder();
-        for (int id = 1; id <= 3; id++) {
+        for (int id = 1; id <= nodes; id++) {
             members.append("[[cluster.members]]\nid = " + id + "\n");
             members.append("address = \"metric-reference-" + id + "\"\n");
         }
-        Path file = Files.writeString(directory.resolve("quorate.toml"), members);
+        Path file =
+                Files.writeString(
+                        Files.createDirectories(directory).resolve("quorate.toml"), members);
         List<String> sets = new ArrayList<>(List.of("consensus.transport=inmemory"));
         for (String setting : new ConfigReader().settings().keySet()) {
             if (setting.matches("(server|http)\\.\\w*listen")) {
@@ -52,15 +101,10 @@ record MetricReference(String scrape) {
         Config config = new ConfigReader().read(file, Map.of(), sets);
         assertThat(config.mistakes()).isEmpty();
         try (Node node = Node.start(NodeConfigs.of(config, NodeId.of(1)))) {
-            // The series of a command appear with its first request.
-            try (KvClient client =
-                    KvClient.create(KvClientConfig.of(List.of(node.clientAddress())))) {
-                client.ping(Bytes.EMPTY).join();
-            }
+            use.accept(KvClientConfig.of(List.of(node.clientAddress())));
             URI metrics = URI.create("http://" + node.httpAddress().orElseThrow() + "/metrics");
             try (InputStream reply = metrics.toURL().openStream()) {
-                return new MetricReference(
-                        new String(reply.readAllBytes(), StandardCharsets.UTF_8));
+                return new String(reply.readAllBytes(), StandardCharsets.UTF_8);
             }
         }
     }

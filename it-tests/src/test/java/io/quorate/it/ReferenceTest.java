@@ -41,7 +41,8 @@ class ReferenceTest {
     }
 
     @Test
-    void theMetricsAreThoseOfANode(@TempDir Path directory) throws IOException {
+    void theMetricsAreThoseOfANode(@TempDir Path directory)
+            throws IOException, InterruptedException {
         MetricReference metrics = MetricReference.ofANode(directory);
         assertGenerated("METRICS.md", metrics.markdown());
         for (String page : List.of("docs/RUNBOOKS.md", "docs/OBSERVATION.md", "docs/UPGRADE.md")) {

@@ -89,6 +89,9 @@ public final class StatusJson {
         if (reply.hasGroup()) {
             object.put("group", reply.getGroup());
         }
+        if (!reply.getNamespaceName().isEmpty()) {
+            object.put("namespace", reply.getNamespaceName());
+        }
         if (!reply.getDigest().isEmpty()) {
             object.put("digest", Bytes.copyOf(reply.getDigest().toByteArray()).toHex())
                     .put("digestPosition", reply.getDigestPosition());

@@ -23,6 +23,7 @@ public final class Pages {
                     "dom.js",
                     "events.js",
                     "history.js",
+                    "namespaces.js",
                     "own.js",
                     "page.js",
                     "plot.js",

@@ -17,7 +17,7 @@ public record Reply(int status, String contentType, Bytes body, Map<String, Stri
         this(status, contentType, body, Map.of());
     }
 
-    Reply with(String header, String value) {
+    public Reply with(String header, String value) {
         return new Reply(status, contentType, body, Map.of(header, value));
     }
 

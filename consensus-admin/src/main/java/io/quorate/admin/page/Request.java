@@ -43,7 +43,7 @@ public record Request(
         }
     }
 
-    Request withPath(String other) {
+    public Request withPath(String other) {
         return new Request(method, other, query, host, caller);
     }
 }

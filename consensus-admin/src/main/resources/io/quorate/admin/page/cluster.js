@@ -9,7 +9,10 @@ const COLOURS = { good: "#1a7f42", warn: "#c77700", bad: "#c4281f" };
 
 const STEPS = { asking: ", about to change", sealed: ", sealed", fetching: ", fetching the state", completing: ", taking its first snapshot" };
 
-const nameOf = cluster => asked(cluster).group === undefined ? cluster.name : `${cluster.name}, group ${asked(cluster).group}`;
+function nameOf(cluster) {
+  const { group, namespace } = asked(cluster);
+  return [cluster.name, group !== undefined && `group ${group}`, namespace && `namespace ${namespace}`].filter(Boolean).join(", ");
+}
 
 export function showVerdict(cluster) {
   const { state, reasons } = cluster.verdict;

@@ -5,6 +5,7 @@ import { byId } from "./dom.js";
 import { History } from "./history.js";
 import { Plot } from "./plot.js";
 import { showBackups, showNodes, showSilence, showVerdict } from "./cluster.js";
+import { showNamespaces } from "./namespaces.js";
 import { showOwn } from "./own.js";
 import { showTop, showTopFailure } from "./top.js";
 import { asked, isApplication } from "./words.js";
@@ -82,6 +83,7 @@ async function look() {
   showBackups(cluster.backups);
   showPlots();
   showOwn(asked(cluster));
+  byId("config").hidden = asked(cluster).namespace !== undefined;
   seenAt = Date.now();
   if (!isApplication(asked(cluster)) && seenAt >= topDueAt) {
     lookAtTop();
@@ -91,6 +93,10 @@ async function look() {
 /** The node may take seconds for this, so the rest of the page does not wait for it. */
 async function lookAtTop() {
   topDueAt = Infinity;
+  if (asked(last).namespace === undefined) {
+    // A failure leaves the card as it is; the head of the page reports a silent node.
+    await ask("namespaces").then(showNamespaces, () => {});
+  }
   await ask("top").then(showTop).catch(failure => showTopFailure(failure.message));
   topDueAt = Date.now() + TOP_PERIOD_MILLIS;
 }

@@ -9,6 +9,7 @@ import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.kv.protocol.meter.SlowRequest;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.config.MeterConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
@@ -34,7 +35,7 @@ public final class Meters implements NodeService {
     public static final String NATIVE = "native";
 
     private final Map<String, RequestMeter> byProtocol = new ConcurrentSkipListMap<>();
-    private final Durations logSyncs = new Durations();
+    private final Durations logSyncs;
     private final MeterConfig config;
     private final VersionedStore store;
     private final Scheduler scheduler;
@@ -47,8 +48,13 @@ public final class Meters implements NodeService {
             NodeConfig node,
             VersionedStore store,
             Optional<StoredGroup> stored,
+            Optional<NamespaceHome> namespace,
             Readers readers,
             Scheduler scheduler) {
+        this.logSyncs =
+                namespace
+                        .map(home -> home.node().getBean(NestedLogSyncs.class).times())
+                        .orElseGet(Durations::new);
         this.config = MeterConfig.of(node);
         this.store = store;
         this.scheduler = scheduler;

@@ -69,7 +69,9 @@ final class Metrics implements AutoCloseable {
         this.engine = engine;
         this.replica = new ReplicaMeters(registry, Tags.empty(), engine);
         this.info = bindInfo();
-        bindProcess();
+        if (status.getNamespaceName().isEmpty()) {
+            bindProcess();
+        }
         bindNode();
         bindStore();
         Arrays.stream(ConcernKind.values()).map(ConcernKind::word).forEach(this::bindConcern);

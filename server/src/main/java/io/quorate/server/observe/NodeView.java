@@ -6,6 +6,8 @@ import io.quorate.admin.status.Readiness;
 import io.quorate.admin.status.RecentHistory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.protocol.FrontEndGauge;
@@ -18,6 +20,8 @@ import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
+import io.quorate.server.forward.PeerForwarding;
+import io.quorate.server.group.GroupHome;
 import io.quorate.server.meter.NodeHistory;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.status.NodeStatus;
@@ -45,6 +49,8 @@ final class NodeView implements ShownNode {
     private final WriteCheck writes;
     private final NodeHistory history;
     private final PeerConnections connections;
+    private final PeerForwarding peers;
+    private final boolean isFurtherNamespace;
 
     NodeView(
             NodeConfig config,
@@ -57,7 +63,11 @@ final class NodeView implements ShownNode {
             ServingCheck serving,
             WriteCheck writes,
             NodeHistory history,
-            PeerConnections connections) {
+            PeerConnections connections,
+            PeerForwarding peers,
+            GroupHome home) {
+        this.peers = peers;
+        this.isFurtherNamespace = home.number() != ReservedGroups.SERVER_STATE;
         this.config = config;
         this.status = status;
         this.ports = ports;
@@ -88,6 +98,9 @@ final class NodeView implements ShownNode {
 
     @Override
     public CompletionStage<StatusReply> statusOf(int node, StatusRequest request) {
+        if (isFurtherNamespace) {
+            return peers.call(NodeId.of(node), KvMethod.STATUS, request, POLL_TIMEOUT.toNanos());
+        }
         String address =
                 status().getMembersList().stream()
                         .filter(member -> member.getNode() == node)

@@ -39,6 +39,18 @@ final class ServerCommands {
      */
     static OperatorCommands of(
             NodeView self, NodeConfig settings, List<StatusReply> replies, boolean isOperator) {
+        String namespace = self.status().getNamespaceName();
+        if (namespace.isEmpty()) {
+            return ofNode(self, settings, replies, isOperator);
+        }
+        // The admin of a namespace need not be an operator of its nodes.
+        OperatorCommands ofNode = ofNode(self, settings, replies, false);
+        return OperatorCommands.withAccess(
+                ofNode.program(), ofNode.access() + " --namespace " + namespace);
+    }
+
+    private static OperatorCommands ofNode(
+            NodeView self, NodeConfig settings, List<StatusReply> replies, boolean isOperator) {
         StatusReply own = self.status();
         Optional<Path> config =
                 isOperator && !isSetByVariables(settings.values().keySet(), System.getenv())

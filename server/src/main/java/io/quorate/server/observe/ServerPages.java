@@ -14,6 +14,7 @@ import io.quorate.server.log.Logging;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The {@link Pages} of every group, and those that only a server has. */
@@ -26,24 +27,40 @@ final class ServerPages {
     private final Metrics metrics;
     private final Pages pages;
 
-    ServerPages(NodeConfig config, NodeView view, Metrics metrics, Gate gate, TopPage top) {
+    /** Empty within a further namespace, whose users have no say about the node. */
+    private final Optional<NamespacePages> namespaces;
+
+    ServerPages(
+            NodeConfig config,
+            NodeView view,
+            Metrics metrics,
+            Gate gate,
+            TopPage top,
+            Optional<NamespacePages> namespaces) {
+        this.namespaces = namespaces;
         this.config = config;
         this.metrics = metrics;
         this.pages = new Pages(view, gate.guard());
-        pages.add("/metrics", Role.MONITOR, request -> metrics());
+        pages.add("/metrics", Role.MONITOR, this::metrics);
         pages.add("/top", Role.MONITOR, top::answer);
         pages.add("/login", Role.MONITOR, top::logIn);
-        pages.add("/config", Role.ADMIN, request -> config());
-        pages.addChangeable("/log-level", this::logLevel);
+        if (namespaces.isPresent()) {
+            pages.add("/namespaces", Role.MONITOR, namespaces.get()::list);
+            pages.add("/config", Role.ADMIN, request -> config());
+            pages.addChangeable("/log-level", this::logLevel);
+        }
     }
 
     Reply answer(Request request) {
-        return pages.answer(request);
+        return namespaces
+                .flatMap(further -> further.answer(request))
+                .orElseGet(() -> pages.answer(request));
     }
 
-    private Reply metrics() {
-        return new Reply(
-                200, "text/plain; version=0.0.4; charset=utf-8", Bytes.utf8(metrics.scrape()));
+    private Reply metrics(Request request) {
+        String text =
+                metrics.scrape() + namespaces.map(further -> further.metrics(request)).orElse("");
+        return new Reply(200, "text/plain; version=0.0.4; charset=utf-8", Bytes.utf8(text));
     }
 
     private Reply config() {

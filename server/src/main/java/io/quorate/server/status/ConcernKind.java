@@ -57,7 +57,9 @@ public enum ConcernKind {
     MIGRATION,
 
     /** Scheduled backups fail, or are overdue. */
-    BACKUP;
+    BACKUP,
+    /** Further namespaces have a replica that does not run, no leader, or concerns of their own. */
+    NAMESPACES;
 
     /** The name in the status and the metrics, such as {@code certificate-expiry}. */
     public String word() {

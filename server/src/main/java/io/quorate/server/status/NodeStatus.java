@@ -6,14 +6,17 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Version;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Optional;
 
 /** Assembles the status of this node from its {@link StatusPart}s. */
 @Singleton
 public final class NodeStatus {
     private final NodeConfig config;
     private final List<StatusPart> parts;
+    private final Optional<NamespaceReport> namespace;
 
-    NodeStatus(NodeConfig config, List<StatusPart> parts) {
+    NodeStatus(NodeConfig config, List<StatusPart> parts, Optional<NamespaceReport> namespace) {
+        this.namespace = namespace;
         this.config = config;
         this.parts = parts;
     }
@@ -28,6 +31,7 @@ public final class NodeStatus {
                         .setStore(config.store())
                         .setVersion(Version.TEXT);
         parts.forEach(part -> part.addTo(status));
+        namespace.ifPresent(further -> further.adapt(status));
         StatusNotes.explainConcerns(status);
         return status;
     }

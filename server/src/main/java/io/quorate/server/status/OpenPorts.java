@@ -87,6 +87,12 @@ public final class OpenPorts implements StatusPart {
         return AdvertisedAddress.of(listening, config.self(), config.members());
     }
 
+    /** The URL of the node's page; empty if it has none. */
+    Optional<String> page() {
+        return http.map(
+                address -> (config.httpTls() ? "https://" : "http://") + advertised(address));
+    }
+
     private boolean isOpen() {
         ClientAccess access = config.clients();
 
@@ -107,9 +113,6 @@ public final class OpenPorts implements StatusPart {
                     port.frontEnd().requestBytesMax().ifPresent(frontEnd::setRequestBytesMax);
                     port.frontEnd().openConnections().ifPresent(frontEnd::setConnections);
                 });
-        http.ifPresent(
-                address ->
-                        status.setPage(
-                                (config.httpTls() ? "https://" : "http://") + advertised(address)));
+        page().ifPresent(status::setPage);
     }
 }

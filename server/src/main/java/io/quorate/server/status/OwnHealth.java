@@ -22,7 +22,7 @@ public final class OwnHealth implements NodeInfoPart {
                         || !status.getProgramProblem().isEmpty();
     }
 
-    boolean needsPerson() {
+    public boolean needsPerson() {
         return needsPerson;
     }
 

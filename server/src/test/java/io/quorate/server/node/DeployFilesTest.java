@@ -102,6 +102,7 @@ class DeployFilesTest {
         try (TestNodes nodes =
                 TestNodes.ledByFirst(
                         directory, 3, "http.listen=localhost:0", "consensus.engine=raft")) {
+            new TestNamespaces(nodes).create("shop", "raft", 1);
             URI metrics =
                     URI.create(
                             "http://"

@@ -1,0 +1,123 @@
+package io.quorate.server.observe;
+
+import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.kv.protocol.meter.MetricsText;
+import io.quorate.kv.protocol.meter.RequestOutcome;
+import io.quorate.server.catalog.OpenNamespaces;
+import io.quorate.server.meter.Meters;
+import io.quorate.server.status.OwnHealth;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/**
+ * A few metrics for each further namespace, among those of the node. All others are on the
+ * namespace's own page of metrics.
+ */
+record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open) {
+
+    String text() {
+        MetricsText text = new MetricsText();
+        if (!all.isEmpty()) {
+            addCatalog(text);
+            addReplicas(text);
+        }
+        return text.toString();
+    }
+
+    private void addCatalog(MetricsText text) {
+        gauge(
+                text,
+                "ready",
+                "1 once the namespace has been created.",
+                each -> flag(each.getEntry().getReady()));
+        gauge(
+                text,
+                "has_leader",
+                "1 if a node that is up reports that it leads.",
+                each -> flag(each.getLeader() != 0));
+        gauge(text, "leading", "1 if this node leads.", each -> flag(each.getLeader() == self));
+        gauge(
+                text,
+                "moving",
+                "1 while its replicas are not where the catalog wants them.",
+                each -> flag(each.getMoving()));
+        gauge(
+                text,
+                "replicas",
+                "The replicas that it should have.",
+                each -> each.getEntry().getNodesCount());
+        gauge(text, "voters_up", "Its voters that run.", NamespaceMetrics::votersUp);
+        gauge(text, "bytes", "The size of its data.", NamespaceStatus::getBytes);
+        gauge(
+                text,
+                "quota_bytes",
+                "Its quota; NaN if it has none.",
+                each ->
+                        each.getEntry().getQuotaBytes() == 0
+                                ? Double.NaN
+                                : (double) each.getEntry().getQuotaBytes());
+    }
+
+    static long votersUp(NamespaceStatus namespace) {
+        return namespace.getReplicasList().stream()
+                .filter(replica -> replica.getUp() && replica.getState().getVotes())
+                .count();
+    }
+
+    private void addReplicas(MetricsText text) {
+        text.family(
+                "quorate_namespace_needs_attention",
+                "gauge",
+                "1 if this node's replica reports a concern.");
+        open.all()
+                .forEach(
+                        (name, replica) ->
+                                text.value(
+                                        Map.of("name", name),
+                                        flag(replica.part(OwnHealth.class).needsPerson())));
+        text.family(
+                "quorate_namespace_requests_total",
+                "counter",
+                "The requests that this node's replica has served, by outcome.");
+        open.all()
+                .forEach(
+                        (name, replica) -> {
+                            Map<RequestOutcome, Long> counts = new EnumMap<>(RequestOutcome.class);
+                            replica.part(Meters.class).all().stream()
+                                    .flatMap(meter -> meter.commands().stream())
+                                    .forEach(
+                                            command ->
+                                                    Stream.of(RequestOutcome.values())
+                                                            .forEach(
+                                                                    outcome ->
+                                                                            counts.merge(
+                                                                                    outcome,
+                                                                                    command.count(
+                                                                                            outcome),
+                                                                                    Long::sum)));
+                            counts.values().removeIf(count -> count == 0);
+                            counts.forEach(
+                                    (outcome, count) ->
+                                            text.value(
+                                                    Map.of("name", name, "outcome", outcome.word()),
+                                                    count.doubleValue()));
+                        });
+    }
+
+    private void gauge(
+            MetricsText text, String name, String help, ToDoubleFunction<NamespaceStatus> value) {
+        text.family("quorate_namespace_" + name, "gauge", help);
+        all.forEach(
+                each ->
+                        text.value(
+                                Map.of("name", each.getEntry().getName()),
+                                value.applyAsDouble(each)));
+    }
+
+    private static double flag(boolean isSet) {
+        return isSet ? 1 : 0;
+    }
+}

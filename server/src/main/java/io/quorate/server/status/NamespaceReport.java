@@ -1,0 +1,75 @@
+package io.quorate.server.status;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.kv.v1.ConcernStatus;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.catalog.NamespaceHome;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.lifecycle.InNamespace;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Makes a status that of a further namespace: it adds the name, gives the members their real
+ * addresses, and leaves out the concerns that only the node's own status should have.
+ */
+@Singleton
+@InNamespace
+final class NamespaceReport {
+
+    private static final Set<String> OF_THE_NODE =
+            Set.of(ConcernKind.DISK_LOW.word(), ConcernKind.DISK_CHECK.word());
+
+    private final String name;
+    private final ConsensusEngine cluster;
+    private final OpenPorts ports;
+    private final String nodeFolder;
+
+    NamespaceReport(NamespaceHome home) {
+        this.name = home.name();
+        this.cluster = home.node().getBean(ConsensusEngine.class);
+        this.ports = home.node().getBean(OpenPorts.class);
+        this.nodeFolder =
+                home.node()
+                        .getBean(NodeConfig.class)
+                        .dataDirectory()
+                        .resolve(NodeConfig.NAMESPACES_FOLDER)
+                        .toString();
+    }
+
+    /** Call it after all {@link StatusPart}s. */
+    void adapt(StatusReply.Builder status) {
+        status.setNamespaceName(name)
+                .clearDataBytes()
+                .setConfiguredEngine(status.getEngine())
+                .setExplanation(withoutPaths(status.getExplanation()));
+        ports.page().ifPresent(page -> status.setPage(page + "/namespaces/" + name + "/"));
+        Membership nodes = cluster.status().membership();
+        status.getMembersBuilderList()
+                .forEach(
+                        member ->
+                                nodes.member(NodeId.of(member.getNode()))
+                                        .ifPresent(node -> member.setAddress(node.address())));
+        List<ConcernStatus> own =
+                status.getConcernsList().stream()
+                        .filter(concern -> !OF_THE_NODE.contains(concern.getKind()))
+                        .map(this::named)
+                        .toList();
+        status.clearConcerns().addAllConcerns(own);
+    }
+
+    private ConcernStatus named(ConcernStatus concern) {
+        String problem = withoutPaths(concern.getProblem());
+        String mention = "namespace " + name;
+        return concern.toBuilder()
+                .setProblem(problem.contains(mention) ? problem : "in " + mention + ", " + problem)
+                .build();
+    }
+
+    private String withoutPaths(String text) {
+        return text.replace(nodeFolder, NodeConfig.NAMESPACES_FOLDER);
+    }
+}
