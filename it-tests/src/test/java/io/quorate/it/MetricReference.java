@@ -92,7 +92,8 @@ record MetricReference(String scrape) {
         Path file =
                 Files.writeString(
                         Files.createDirectories(directory).resolve("quorate.toml"), members);
-        List<String> sets = new ArrayList<>(List.of("consensus.transport=inmemory"));
+        List<String> sets =
+                new ArrayList<>(List.of("consensus.transport=inmemory", "server.admin=local"));
         for (String setting : new ConfigReader().settings().keySet()) {
             if (setting.matches("(server|http)\\.\\w*listen")) {
                 sets.add(setting + "=localhost:0");
