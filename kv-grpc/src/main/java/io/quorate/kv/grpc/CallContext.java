@@ -78,23 +78,26 @@ public final class CallContext implements ServerInterceptor {
         if (!memory.begin(call, connection, api)) {
             return refuse(call, Overload.MEMORY.detail());
         }
-        KvCaller caller =
-                new KvCaller(
-                        connection.peer().address(),
-                        connection.peer().certificate(),
-                        CallHeaders.token(headers),
-                        CallHeaders.isForwarded(headers),
-                        Optional.ofNullable(Context.current().getDeadline())
-                                .map(deadline -> deadline.timeRemaining(TimeUnit.NANOSECONDS))
-                                .map(Duration::ofNanos),
-                        CallHeaders.history(headers),
-                        CallHeaders.namespace(headers));
+        KvCaller caller = callerOf(connection, headers);
         return memory.guard(
                 Contexts.interceptCall(
                         Context.current().withValues(CALLER, caller, CONNECTION, connection),
                         call,
                         headers,
                         next));
+    }
+
+    static KvCaller callerOf(ServedConnection connection, Metadata headers) {
+        return new KvCaller(
+                connection.peer().address(),
+                connection.peer().certificate(),
+                CallHeaders.token(headers),
+                CallHeaders.isForwarded(headers),
+                Optional.ofNullable(Context.current().getDeadline())
+                        .map(deadline -> deadline.timeRemaining(TimeUnit.NANOSECONDS))
+                        .map(Duration::ofNanos),
+                CallHeaders.history(headers),
+                CallHeaders.namespace(headers));
     }
 
     private static Optional<String> problem(MethodDescriptor<?, ?> method, Metadata headers) {
@@ -144,7 +147,7 @@ public final class CallContext implements ServerInterceptor {
 
     /** Answers a unary call when {@code result} completes. */
     static <A extends Message> void reply(StreamObserver<A> observer, CompletionStage<A> result) {
-        ServedConnection.UnreadBytes unread = connection().new UnreadBytes();
+        ServedConnection.UnreadBytes unread = newUnreadBytes();
         ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
         call.setOnCloseHandler(unread::close);
         call.setOnCancelHandler(unread::close);
@@ -167,9 +170,11 @@ public final class CallContext implements ServerInterceptor {
     /** Answers a server-streaming call with the stream that {@code open} starts. */
     static <A extends Message> void stream(
             StreamObserver<A> observer, Function<KvSink<A>, KvStream> open) {
-        GrpcSink<A> sink =
-                new GrpcSink<>(
-                        (ServerCallStreamObserver<A>) observer, connection().new UnreadBytes());
+        GrpcSink<A> sink = new GrpcSink<>((ServerCallStreamObserver<A>) observer, newUnreadBytes());
         sink.attach(open.apply(sink));
+    }
+
+    private static ServedConnection.UnreadBytes newUnreadBytes() {
+        return connection().new UnreadBytes(CallMemory.current().limit());
     }
 }

@@ -10,6 +10,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.Overload;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,11 @@ final class CallMemory extends ServerStreamTracer {
     private static final int BATCH_BYTES_MAX = 128 << 10;
 
     private record Counted(
-            ServerCall<?, ?> call, MethodType type, BufferLimit.Share share, GrpcApi api) {}
+            ServerCall<?, ?> call,
+            MethodType type,
+            BufferLimit limit,
+            BufferLimit.Share share,
+            GrpcApi api) {}
 
     private final Metadata headers;
     private @Nullable Counted counted;
@@ -67,12 +72,17 @@ final class CallMemory extends ServerStreamTracer {
     boolean begin(ServerCall<?, ?> call, ServedConnection connection, GrpcApi api) {
         MethodType type = call.getMethodDescriptor().getType();
         receiving = type != MethodType.BIDI_STREAMING;
+        BufferLimit limit = api.memoryOf(connection, headers).orElseGet(connection::buffers);
         BufferLimit.Share share =
                 connection.openShare(
-                        api.memoryOf(connection, headers).orElseGet(connection::buffers),
-                        () -> receiving || (replied && type == MethodType.UNARY));
-        counted = new Counted(call, type, share, api);
+                        limit, () -> receiving || (replied && type == MethodType.UNARY));
+        counted = new Counted(call, type, limit, share, api);
         return share.tryAdd(BufferLimit.CALL_BYTES);
+    }
+
+    /** The memory that this call counts against, once it has begun. */
+    BufferLimit limit() {
+        return Objects.requireNonNull(counted).limit;
     }
 
     /**

@@ -2,19 +2,26 @@ package io.quorate.kv.grpc;
 
 import com.google.protobuf.Message;
 import io.grpc.Context;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
+import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.Overload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Quorate's own gRPC services: {@code KvService}, {@code KvCalls} and {@code AdminService}. */
 final class KvGrpcApi implements GrpcApi {
@@ -33,7 +40,8 @@ final class KvGrpcApi implements GrpcApi {
         services.add(
                 ServerServiceDefinition.builder(BatchCodec.SERVICE)
                         .addMethod(
-                                BatchCodec.STREAM, (stream, headers) -> serve(stream, eventLoops))
+                                BatchCodec.STREAM,
+                                withinShare((stream, headers) -> serve(stream, eventLoops)))
                         .build());
         if (context.administers()) {
             services.add(definition(GrpcMethods.ADMIN_SERVICE, KvMethod.administration()));
@@ -49,8 +57,38 @@ final class KvGrpcApi implements GrpcApi {
 
     private <Q extends Message, A extends Message> void add(
             ServerServiceDefinition.Builder definition, KvMethod<Q, A> method) {
-        definition.addMethod(
-                GrpcMethods.of(method), method.isStream() ? streaming(method) : unary(method));
+        ServerCallHandler<Q, A> handler = method.isStream() ? streaming(method) : unary(method);
+        boolean isAboutData = method.needs() == KvRole.READ || method.needs() == KvRole.WRITE;
+        definition.addMethod(GrpcMethods.of(method), isAboutData ? withinShare(handler) : handler);
+    }
+
+    /**
+     * Counts the connection for the caller's namespace. If that has its share, the connection ends
+     * after the error.
+     */
+    private <Q, A> ServerCallHandler<Q, A> withinShare(ServerCallHandler<Q, A> handler) {
+        return (call, headers) -> {
+            ServedConnection connection = CallContext.connection();
+            KvCaller caller = CallContext.caller();
+            if (caller.history().isPresent()
+                    || context.admission().budgetOf(caller).map(connection::admitTo).orElse(true)) {
+                return handler.startCall(call, headers);
+            }
+            return new SimpleForwardingServerCallListener<>(
+                    CallContext.refuse(call, refusal(Overload.CONNECTIONS.detail()))) {
+                @Override
+                public void onComplete() {
+                    connection.disconnect();
+                }
+            };
+        };
+    }
+
+    @Override
+    public Optional<BufferLimit> memoryOf(ServedConnection connection, Metadata headers) {
+        return context.admission()
+                .budgetOf(CallContext.callerOf(connection, headers))
+                .map(ClientBudget::buffers);
     }
 
     private <Q extends Message, A extends Message> ServerCallHandler<Q, A> unary(

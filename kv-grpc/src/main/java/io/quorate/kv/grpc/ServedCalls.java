@@ -11,6 +11,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.quorate.api.Burst;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
@@ -97,9 +98,14 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         this.loop = loop;
         this.admission = admission;
         this.caller = caller;
-        this.unread = connection.new UnreadBytes();
+        BufferLimit buffers =
+                admission
+                        .budgetOf(caller)
+                        .map(ClientBudget::buffers)
+                        .orElseGet(connection::buffers);
+        this.unread = connection.new UnreadBytes(buffers);
         this.calls = connection.calls();
-        this.memory = connection.openShare(() -> !stream.isReady());
+        this.memory = connection.openShare(buffers, () -> !stream.isReady());
         this.onEnd = onEnd;
         this.answers = new ReplyQueue<>(loop, this::drain);
     }

@@ -1,5 +1,6 @@
 package io.quorate.kv.protocol;
 
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Authorizes calls. A front end consults it for every call, before the call has any effect. */
@@ -20,5 +21,13 @@ public interface KvAdmission {
      */
     default KvService servedTo(KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
         return servedTo(caller, method);
+    }
+
+    /**
+     * The budget of the caller's namespace, which its connection and its calls count for; empty if
+     * there is only that of the node. Internal.
+     */
+    default Optional<ClientBudget> budgetOf(KvCaller caller) {
+        return Optional.empty();
     }
 }

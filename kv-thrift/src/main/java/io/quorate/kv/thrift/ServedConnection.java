@@ -9,6 +9,7 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvAdmission;
@@ -22,11 +23,15 @@ import io.quorate.kv.protocol.ReplyQueue;
 import io.quorate.kv.protocol.SharedTimer;
 import io.quorate.kv.v1.ErrorDetail;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.thrift.TApplicationException;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TMessage;
@@ -48,8 +53,12 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     private final Channel channel;
     private final KvAdmission admission;
     private final FrontEndLimits limits;
-    private final BooleanSupplier admitted;
+    private final Predicate<Optional<ClientBudget>> admitted;
     private final BufferLimit.Share memory;
+
+    /** The memory of the calls of each namespace, on a node that has further ones. */
+    private final Map<BufferLimit, BufferLimit.Share> ofNamespaces = new HashMap<>();
+
     private final ClosableSet<ServedCall<?>> inFlight = new ClosableSet<>();
     private final ReplyQueue<ServedCall<?>> answers;
     private final SharedTimer timer;
@@ -58,14 +67,15 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     private @Nullable KvCaller peer;
 
     /**
-     * @param admitted whether the connection is within the node's limit
+     * @param admitted whether the connection is within the node's limit, and within a namespace's
+     *     share
      * @param memory counts each call until its reply is written
      */
     ServedConnection(
             Channel channel,
             KvAdmission admission,
             FrontEndLimits limits,
-            BooleanSupplier admitted,
+            Predicate<Optional<ClientBudget>> admitted,
             BufferLimit.Share memory) {
         this.channel = channel;
         this.admission = admission;
@@ -150,12 +160,17 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                             "the arguments cannot be read: " + e.getMessage()));
             return;
         }
-        boolean isAdmitted = admitted.getAsBoolean();
-        if (!isAdmitted || !memory.tryAdd(bytes)) {
+        KvCaller shown = caller(arguments.token());
+        KvCaller caller = frame.namespace().map(shown::inNamespace).orElse(shown);
+        Optional<ClientBudget> budget = admission.budgetOf(caller);
+        BufferLimit.Share share = budget.map(this::shareOf).orElse(memory);
+        boolean isAdmitted = admitted.test(budget);
+        if (!isAdmitted || !share.tryAdd(bytes)) {
             refuse(frame, (isAdmitted ? Overload.MEMORY : Overload.CONNECTIONS).detail());
             return;
         }
-        ServedCall<A> call = new ServedCall<>(frame, method, arguments.timeoutMillis(), bytes);
+        ServedCall<A> call =
+                new ServedCall<>(frame, method, arguments.timeoutMillis(), share, bytes);
         if (!inFlight.add(call)) {
             call.fail(KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node ends", false));
             return;
@@ -164,8 +179,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         if (arguments.timeoutMillis() > 0) {
             timer.by(call.deadlineNanos);
         }
-        KvCaller shown = caller(arguments.token());
-        KvCaller caller = frame.namespace().map(shown::inNamespace).orElse(shown);
+
         KvService service =
                 admission.servedTo(
                         arguments.timeoutMillis() > 0
@@ -187,6 +201,17 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                                     call.fail(KvFailure.of(failure));
                                 }
                             });
+        }
+    }
+
+    private BufferLimit.Share shareOf(ClientBudget budget) {
+        return ofNamespaces.computeIfAbsent(
+                budget.buffers(), limit -> limit.open(() -> closeIfUnread(channel)));
+    }
+
+    static void closeIfUnread(Channel channel) {
+        if (!channel.isWritable()) {
+            channel.close();
         }
     }
 
@@ -242,20 +267,20 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     private void writeAnswers() {
         FrameBatch batch = new FrameBatch(channel);
         Queue<ServedCall<?>> pending = answers.pending();
-        long bytes = 0;
+        List<ServedCall<?>> written = new ArrayList<>();
         for (ServedCall<?> call = pending.poll(); call != null; call = pending.poll()) {
             TMemoryBuffer frame = call.frame;
             if (frame != null) {
                 batch.add(frame);
             }
-            bytes += call.heldBytes;
+            call.frame = null;
+            written.add(call);
             // The call leaves inFlight only when its reply is written, because a closing front end
             // waits for the calls in that set.
             inFlight.remove(call);
         }
         batch.flush();
-        long released = bytes;
-        batch.whenWritten(() -> memory.add(-released));
+        batch.whenWritten(() -> written.forEach(call -> call.share.add(-call.heldBytes)));
     }
 
     /** Turns reading on or off, according to the call limit and the channel's writability. */
@@ -292,6 +317,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         inFlight.items().forEach(ServedCall::abandon);
+        ofNamespaces.values().forEach(BufferLimit.Share::close);
         context.fireChannelInactive();
     }
 
@@ -312,18 +338,25 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         private final boolean mayHaveAnEffect;
         private final long timeoutMillis;
         private final long deadlineNanos;
+        private final BufferLimit.Share share;
 
         private final AtomicBoolean answered = new AtomicBoolean();
         private volatile @Nullable TMemoryBuffer frame;
         private volatile @Nullable PageSink<A> sink;
 
         /**
-         * The bytes that this call holds in the connection's share of memory. Only the thread that
-         * answers the call changes it.
+         * The bytes that this call holds in its share of memory. Only the thread that answers the
+         * call changes it.
          */
         private long heldBytes;
 
-        ServedCall(Frame frame, KvMethod<?, A> method, long timeoutMillis, int heldBytes) {
+        ServedCall(
+                Frame frame,
+                KvMethod<?, A> method,
+                long timeoutMillis,
+                BufferLimit.Share share,
+                int heldBytes) {
+            this.share = share;
             this.heldBytes = heldBytes;
             this.encoding = frame.encoding();
             this.head =
@@ -348,7 +381,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             }
             int size = reply.getSerializedSize();
             int more = size > BufferLimit.CALL_BYTES ? size : 0;
-            if (more == 0 || memory.tryAdd(more)) {
+            if (more == 0 || share.tryAdd(more)) {
                 heldBytes += more;
                 answer(out -> CallCodec.writeSuccess(out, reply));
             } else {

@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -107,9 +108,14 @@ final class ThriftFrontEnd implements KvFrontEnd {
 
     private void admit(SocketChannel channel) {
         ConnectionLimit.Permit permit = AcceptedConnections.permit(channel);
-        BufferLimit.Share memory = buffers.open(() -> closeIfUnread(channel));
+        BufferLimit.Share memory = buffers.open(() -> ServedConnection.closeIfUnread(channel));
         ServedConnection connection =
-                new ServedConnection(channel, context.admission(), limits, permit::admit, memory);
+                new ServedConnection(
+                        channel,
+                        context.admission(),
+                        limits,
+                        budget -> admitCall(channel, permit, budget),
+                        memory);
         connections.put(channel, connection);
         channel.closeFuture()
                 .addListener(
@@ -142,10 +148,20 @@ final class ThriftFrontEnd implements KvFrontEnd {
                 .addLast(connection);
     }
 
-    private static void closeIfUnread(Channel channel) {
-        if (!channel.isWritable()) {
-            channel.close();
+    /**
+     * A connection beyond its namespace's share stays open only until its first calls have their
+     * errors.
+     */
+    private static boolean admitCall(
+            Channel channel, ConnectionLimit.Permit permit, Optional<ClientBudget> budget) {
+        if (!permit.admit()) {
+            return false;
         }
+        boolean isWithinShare = budget.isEmpty() || budget.get().admit(permit);
+        if (!isWithinShare) {
+            channel.eventLoop().schedule(permit::disconnect, SURPLUS_SECONDS, TimeUnit.SECONDS);
+        }
+        return isWithinShare;
     }
 
     private static void closeIfSurplus(ConnectionLimit.Permit permit) {

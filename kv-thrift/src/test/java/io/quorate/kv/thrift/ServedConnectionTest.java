@@ -76,7 +76,7 @@ class ServedConnectionTest {
                                 channel,
                                 (caller, method) -> service,
                                 new FrontEndLimits(1, 1, 1 << 20, 1 << 20, hour, hour),
-                                () -> true,
+                                budget -> true,
                                 new BufferLimit(1 << 20, System::nanoTime).open(() -> {})));
         TMemoryBuffer call =
                 Frame.write(

@@ -1,11 +1,13 @@
 package io.quorate.server.route;
 
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -31,5 +33,10 @@ record OwnPortAdmission(String namespace, KvAdmission routed) implements KvAdmis
         return caller.namespace().orElse(namespace).equals(namespace)
                 ? routed.servedTo(caller.inNamespace(namespace), method, hasGivenUp)
                 : OTHER_NAMESPACE;
+    }
+
+    @Override
+    public Optional<ClientBudget> budgetOf(KvCaller caller) {
+        return routed.budgetOf(caller.inNamespace(namespace));
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.server.route;
 import com.google.protobuf.Message;
 import io.quorate.admin.v1.LoginRequest;
 import io.quorate.api.Bytes;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvMethod;
@@ -10,6 +11,7 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
@@ -26,6 +28,11 @@ record RoutedAdmission(Router router, String protocol, KvAdmission ofDefault)
         return method == KvMethod.LOGIN && caller.namespace().isEmpty()
                 ? byLogin(caller, hasGivenUp)
                 : in(router.namespaceOf(caller), caller, method, hasGivenUp);
+    }
+
+    @Override
+    public Optional<ClientBudget> budgetOf(KvCaller caller) {
+        return router.budgetOf(caller);
     }
 
     private KvService in(

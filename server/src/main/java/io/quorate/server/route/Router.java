@@ -3,6 +3,7 @@ package io.quorate.server.route;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
@@ -26,6 +27,7 @@ public final class Router implements NamespaceRouter {
     private final NamespaceLookup lookup;
     private final AccessControl usersOfDefault;
     private final ServedReplicas replicas;
+    private final ClientBudget budget;
     private final Optional<Catalog> catalog;
     private final Optional<Relay> relay;
 
@@ -33,8 +35,10 @@ public final class Router implements NamespaceRouter {
             NamespaceLookup lookup,
             Gate gate,
             ServedReplicas replicas,
+            ClientBudget budget,
             Optional<Catalog> catalog,
             Optional<Relay> relay) {
+        this.budget = budget;
         this.lookup = lookup;
         this.usersOfDefault = gate.access();
         this.replicas = replicas;
@@ -105,6 +109,17 @@ public final class Router implements NamespaceRouter {
                                 () ->
                                         relay.orElseThrow()
                                                 .calls(entry.get(), protocol, caller, hasGivenUp)));
+    }
+
+    /** Empty while the cluster has no further namespaces, and for a caller of an unknown one. */
+    Optional<ClientBudget> budgetOf(KvCaller caller) {
+        if (catalog.isEmpty() || catalog.get().known().getNamespacesCount() == 0) {
+            return Optional.empty();
+        }
+        String namespace = namespaceOf(caller);
+        return namespace.equals(DEFAULT)
+                ? Optional.of(budget)
+                : entry(namespace).map(known -> budget.ofNamespace(namespace));
     }
 
     private Optional<Namespace> entry(String namespace) {

@@ -2,6 +2,7 @@ package io.quorate.server.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -9,17 +10,25 @@ import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
 import io.quorate.admin.v1.ChangeMembersRequest;
 import io.quorate.admin.v1.GetUsersRequest;
+import io.quorate.admin.v1.LoginRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
+import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipRequest;
+import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BlockingSink;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.access.Passwords;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.kv.v1.DigestsRequest;
 import io.quorate.kv.v1.GetRequest;
 import io.quorate.kv.v1.RangeReply;
@@ -30,8 +39,10 @@ import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.process.UnusedPorts;
+import io.quorate.server.access.Gate;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.ServingCheck;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,6 +81,7 @@ class NamespaceRoutingTest {
     @AfterEach
     void disconnect() {
         connections.forEach(KvConnection::close);
+        connections.clear();
     }
 
     @Test
@@ -142,6 +154,112 @@ class NamespaceRoutingTest {
             }
             assertThat(namespaces.part(1, ServingCheck.class).state().isServing()).isFalse();
         }
+    }
+
+    @Test
+    void sharedPortsRouteByCredentialsAndGiveEachNamespaceAShareOfTheConnections()
+            throws IOException {
+        try (TestNodes nodes =
+                TestNodes.replicated(
+                        directory, 3, "server.admin=local", "server.connections_max=20")) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            namespaces.create("shop", "raft", 1);
+            namespaces.change(
+                    1,
+                    catalog ->
+                            catalog.addNamespacesBuilder()
+                                    .setName("young")
+                                    .setGroup(2)
+                                    .setFounder(9)
+                                    .addNodes(9));
+            KvConnection operator = connect(nodes.address(2), KvSecurity.NONE.inNamespace("shop"));
+            call(operator, KvMethod.WRITE, put("k0", 1));
+            namespaces
+                    .part(1, "shop", Gate.class)
+                    .access()
+                    .changeUsers(new Requester("", "", "", ""), users -> users.put(alice()))
+                    .toCompletableFuture()
+                    .join();
+
+            LoginRequest login =
+                    LoginRequest.newBuilder()
+                            .setUser("shop.alice")
+                            .setPassword(ByteString.copyFromUtf8("secret"))
+                            .build();
+            KvSecurity alice =
+                    KvSecurity.NONE.showing(
+                            KvToken.of(
+                                    call(
+                                                    connect(nodes.address(2), KvSecurity.NONE),
+                                                    KvMethod.LOGIN,
+                                                    login)
+                                            .getToken()));
+            TestNodes.await(
+                    () ->
+                            refusal(nodes, KvSecurity.NONE.inNamespace("young"))
+                                    .contains("is not ready yet"));
+            assertThat(refusal(nodes, KvSecurity.NONE.inNamespace("nosuch")))
+                    .contains("no such namespace");
+            assertThat(
+                            Stream.of("shop", "young", "nosuch")
+                                    .map(
+                                            name ->
+                                                    refusal(
+                                                                    nodes,
+                                                                    KvSecurity.NONE.showing(
+                                                                            KvToken.of(
+                                                                                    name
+                                                                                            + ".wrong")))
+                                                            .replace(name, ""))
+                                    .distinct())
+                    .hasSize(1);
+
+            for (String protocol : List.of("grpc", "thrift")) {
+                String address = nodes.address(2, protocol);
+                assertThat(call(connect(protocol, address, alice), KvMethod.GET, GET).getFound())
+                        .isTrue();
+                assertThatThrownBy(
+                                () ->
+                                        IntStream.range(0, 20)
+                                                .forEach(
+                                                        i ->
+                                                                call(
+                                                                        connect(
+                                                                                protocol, address,
+                                                                                alice),
+                                                                        KvMethod.GET,
+                                                                        GET)))
+                        .hasMessageContaining("server.connections_max");
+                TestNodes.await(
+                        () ->
+                                connect(protocol, address, KvSecurity.NONE)
+                                        .call(KvMethod.GET, GET, PATIENCE_NANOS)
+                                        .handle(
+                                                (reply, failure) ->
+                                                        reply != null && !reply.getFound())
+                                        .join());
+                disconnect();
+                KvFrontEnd port =
+                        namespaces.part(2, OpenPorts.class).frontEnd(protocol).orElseThrow();
+                TestNodes.await(() -> port.openConnections().orElseThrow() < 3);
+            }
+        }
+    }
+
+    private static StoredUser alice() {
+        StoredUser.Builder user = UserEditor.newUser("alice").setRole("write");
+        user.getSecretsBuilder()
+                .addPasswords(Passwords.stored(user.getSecrets(), Bytes.utf8("secret")));
+        return user.build();
+    }
+
+    private String refusal(TestNodes nodes, KvSecurity security) {
+        return catchThrowable(
+                        () ->
+                                connect(nodes.address(2), security)
+                                        .call(KvMethod.GET, GET, PATIENCE_NANOS)
+                                        .join())
+                .getMessage();
     }
 
     private static void servesData(KvConnection relayed, KvConnection local) {
@@ -229,7 +347,11 @@ class NamespaceRoutingTest {
     }
 
     private KvConnection connect(String address, KvSecurity security) {
-        connections.add(KvProtocol.named("grpc").connect(address, security));
+        return connect("grpc", address, security);
+    }
+
+    private KvConnection connect(String protocol, String address, KvSecurity security) {
+        connections.add(KvProtocol.named(protocol).connect(address, security));
         return connections.get(connections.size() - 1);
     }
 
