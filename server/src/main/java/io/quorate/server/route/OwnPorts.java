@@ -189,7 +189,7 @@ public final class OwnPorts implements NodeService, StatusPart {
         for (String problem : problems) {
             StatusPart.concern(
                     status,
-                    ConcernKind.CLIENT_LIMIT,
+                    ConcernKind.NAMESPACES,
                     "node " + self + " cannot open a namespace's own port: " + problem,
                     "free that port, or give the namespace another; the node keeps trying",
                     "");
