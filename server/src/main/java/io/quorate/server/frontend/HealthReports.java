@@ -56,7 +56,7 @@ final class HealthReports {
         this.writes = writes;
         this.ports = ports;
         this.scheduler = scheduler;
-        this.askedNanos = scheduler.nanoTime();
+        this.askedNanos = scheduler.nanoTime() - ASKED_NANOS;
     }
 
     void start() {

@@ -4,6 +4,8 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvService;
@@ -22,6 +24,7 @@ import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -98,8 +101,21 @@ final class PortSharer implements FrontEndOpener, NodeService {
     /** Runs on the scheduler. */
     private void check() {
         EngineStatus status = engine.status();
+        Optional<Namespace> entry =
+                home.catalog()
+                        .known(home.name())
+                        .filter(known -> known.getId() == home.created().getId());
         boolean able =
-                status.health() == EngineStatus.Health.STARTING ? canServe : isServable(status);
+                status.health() == EngineStatus.Health.STARTING
+                        ? canServe
+                        : entry.filter(
+                                                known ->
+                                                        isInService(
+                                                                known,
+                                                                status.node(),
+                                                                status.membership()))
+                                        .isPresent()
+                                && health.state() != ServingState.STOPPED;
         if (able != canServe || status.leading() != wasLeading) {
             wasLeading = status.leading();
             peersOfNode.announceChange();
@@ -113,22 +129,11 @@ final class PortSharer implements FrontEndOpener, NodeService {
     /**
      * A learner may be far behind. A voter that has missed its removal learns it from the catalog.
      */
-    private boolean isServable(EngineStatus status) {
-        boolean isPlaced =
-                home.catalog()
-                        .known(home.name())
-                        .filter(
-                                entry ->
-                                        entry.getId() == home.created().getId() && entry.getReady())
-                        .filter(
-                                entry ->
-                                        entry.getPhase() != Namespace.Phase.SETTLED
-                                                || entry.getNodesList()
-                                                        .contains(status.node().value()))
-                        .isPresent();
-        return isPlaced
-                && status.membership().voters().contains(status.node())
-                && health.state() != ServingState.STOPPED;
+    static boolean isInService(Namespace entry, NodeId self, Membership members) {
+        boolean hasLeft =
+                entry.getPhase() == Namespace.Phase.SETTLED
+                        && !entry.getNodesList().contains(self.value());
+        return entry.getReady() && !hasLeft && members.voters().contains(self);
     }
 
     private long switchClients() {
@@ -139,5 +144,6 @@ final class PortSharer implements FrontEndOpener, NodeService {
     @Override
     public void stop() {
         served.remove(home.created().getId());
+        peersOfNode.announceChange();
     }
 }

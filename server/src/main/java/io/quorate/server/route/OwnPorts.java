@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +43,9 @@ public final class OwnPorts implements NodeService, StatusPart {
     private record Binding(String namespace, long namespaceId, String protocol, String address) {}
 
     /**
-     * @param health tells the port's health checks whether its namespace has a leader
+     * @param updateHealth tells the port's health checks whether its namespace takes writes
      */
-    private record OpenPort(Runnable closing, Consumer<Boolean> health) {}
+    private record OpenPort(Runnable closing, Runnable updateHealth) {}
 
     private final NodeId self;
     private final Catalog catalog;
@@ -107,7 +106,7 @@ public final class OwnPorts implements NodeService, StatusPart {
         List<String> failures = new ArrayList<>();
         for (Binding binding : wanted) {
             try {
-                open.computeIfAbsent(binding, this::bind).health().accept(hasLeader(binding));
+                open.computeIfAbsent(binding, this::bind).updateHealth().run();
             } catch (IllegalStateException | IllegalArgumentException e) {
                 failures.add(String.valueOf(e.getMessage()));
             }
@@ -139,10 +138,10 @@ public final class OwnPorts implements NodeService, StatusPart {
         return wanted;
     }
 
-    private boolean hasLeader(Binding binding) {
+    private boolean takesWrites(Binding binding) {
         return catalog.known(binding.namespace())
                 .filter(Namespace::getReady)
-                .filter(targets::hasLeader)
+                .filter(entry -> targets.takeWrites(entry, binding.protocol()))
                 .isPresent();
     }
 
@@ -153,10 +152,10 @@ public final class OwnPorts implements NodeService, StatusPart {
             port =
                     new OpenPort(
                             frontEnd.listen(binding.namespace(), binding.address())::close,
-                            hasLeader -> {});
+                            () -> {});
         } else if (shared.frontEnd() instanceof PortHost host) {
             KvFrontEnd own = host.openPort(contextOf(binding, shared.context()));
-            port = new OpenPort(own::close, own::setServing);
+            port = new OpenPort(own::close, () -> own.setServing(takesWrites(binding)));
         } else {
             throw new IllegalStateException(
                     "the protocol " + binding.protocol() + " has no further ports");

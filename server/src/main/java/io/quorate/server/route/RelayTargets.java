@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
@@ -55,21 +56,26 @@ final class RelayTargets {
         return ranked.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Whether a node that is up reports that it leads the namespace. */
-    boolean hasLeader(Namespace namespace) {
-        return nodes.stream()
-                .filter(reports::isUp)
-                .map(node -> reports.of(node).get(namespace.getGroup()))
-                .anyMatch(state -> state != null && state.getLeading());
+    /** Whether this node's replica takes writes; without one that serves, whether another leads. */
+    boolean takeWrites(Namespace namespace, String protocol) {
+        return servingHere(namespace, protocol)
+                .map(ServedReplica::takesWrites)
+                .orElseGet(
+                        () ->
+                                nodes.stream()
+                                        .anyMatch(
+                                                node ->
+                                                        prospect(node, namespace, protocol)
+                                                                == Prospect.LEADS));
+    }
+
+    private Optional<ServedReplica> servingHere(Namespace namespace, String protocol) {
+        return replicas.get(namespace.getId(), protocol).filter(ServedReplica::isServing);
     }
 
     private Prospect prospect(NodeId node, Namespace namespace, String protocol) {
         if (node.equals(self)) {
-            return replicas.get(namespace.getId(), protocol)
-                            .filter(ServedReplica::isServing)
-                            .isPresent()
-                    ? Prospect.OWN
-                    : Prospect.NONE;
+            return servingHere(namespace, protocol).isPresent() ? Prospect.OWN : Prospect.NONE;
         }
         ReplicaState state = reports.of(node).get(namespace.getGroup());
         if (state == null) {

@@ -98,6 +98,10 @@ public final class ServedReplica implements KvFrontEnd, KvAdmission {
         return isServing;
     }
 
+    boolean takesWrites() {
+        return takesWrites;
+    }
+
     boolean serves(KvMethod<?, ?> method) {
         return isServing || ABOUT_REPLICA.contains(method);
     }

@@ -40,6 +40,17 @@ class PeerExchangeTest {
     }
 
     @Test
+    void announcedChangeReachesThePeersLongBeforeTheirNextPoll() {
+        PeerDirectory second = peers.start(2, 0).directory();
+        peers.advance(100);
+        second.setOwnClientAddress("db2:7");
+        second.announceChange();
+        peers.advance(50);
+
+        assertThat(directory.clientAddress(TWO)).isEqualTo("db2:7");
+    }
+
+    @Test
     void membersReportTheAddressesThatTheConfigLacks() {
         PeerDirectory second = peers.start(2, 0).directory();
         List<Member> members = peers.config(1).members();

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
+import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersRequest;
 import io.quorate.admin.v1.GetUsersRequest;
 import io.quorate.admin.v1.LoginRequest;
@@ -53,6 +53,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -109,6 +110,7 @@ class NamespaceRoutingTest {
                                     .getFound())
                     .isFalse();
             servesOperators(relayed, port);
+            keepsWatchesThroughAChangeOfEngine(relayed);
 
             try (BlockingSink<WatchReply> watch = watch(local)) {
                 namespaces.move("shop", 2, 3, 4);
@@ -117,12 +119,7 @@ class NamespaceRoutingTest {
             assertThat(call(local, KvMethod.GET, GET).getFound()).isTrue();
 
             namespaces.edit(1, "shop", shop -> shop.clearPorts());
-            TestNodes.await(
-                    () ->
-                            local.call(KvMethod.GET, GET, PATIENCE_NANOS)
-                                            .handle((reply, failure) -> failure != null)
-                                            .join()
-                                    && !local.isConnected());
+            TestNodes.await(() -> !succeeds(local, KvMethod.GET, GET) && !local.isConnected());
         }
     }
 
@@ -243,6 +240,21 @@ class NamespaceRoutingTest {
                         namespaces.part(2, OpenPorts.class).frontEnd(protocol).orElseThrow();
                 TestNodes.await(() -> port.openConnections().orElseThrow() < 3);
             }
+
+            nodes.stop(1);
+            KvConnection orphan = connect(nodes.address(2), alice);
+            TestNodes.await(
+                    () ->
+                            catchThrowable(
+                                            () ->
+                                                    orphan.call(
+                                                                    KvMethod.WRITE,
+                                                                    put("k0", 2),
+                                                                    PATIENCE_NANOS)
+                                                            .join())
+                                    .getMessage()
+                                    .contains("the namespace cannot be served now"));
+            TestNodes.await(() -> namespaces.part(2, ServingCheck.class).state().isServing());
         }
     }
 
@@ -271,18 +283,13 @@ class NamespaceRoutingTest {
             call(local, KvMethod.WRITE, put("watched", 1));
             TestNodes.await(() -> next(watch).orElseThrow().getChangesCount() > 0);
         }
-        try (BlockingSink<BackupPart> backup = new BlockingSink<>()) {
-            backup.open(relayed, KvMethod.BACKUP, BackupRequest.getDefaultInstance());
-            assertThat(drain(backup)).isNotEmpty();
-        }
-        try (BlockingSink<RangeReply> scan = new BlockingSink<>()) {
-            scan.open(
-                    relayed,
-                    KvMethod.RANGE_STREAM,
-                    RangeRequest.newBuilder().setColumnFamily("default").build());
-            assertThat(drain(scan).stream().mapToInt(RangeReply::getEntriesCount).sum())
-                    .isEqualTo(31);
-        }
+        assertThat(read(relayed, KvMethod.BACKUP, BackupRequest.getDefaultInstance())).isNotEmpty();
+        RangeRequest all = RangeRequest.newBuilder().setColumnFamily("default").build();
+        assertThat(
+                        read(relayed, KvMethod.RANGE_STREAM, all).stream()
+                                .mapToInt(RangeReply::getEntriesCount)
+                                .sum())
+                .isEqualTo(31);
     }
 
     private void servesOperators(KvConnection relayed, int port) {
@@ -329,7 +336,12 @@ class NamespaceRoutingTest {
                                         TakeSnapshotRequest.getDefaultInstance())
                                 .getNode())
                 .isBetween(1, 3);
-        call(relayed, KvMethod.TRANSFER_LEADERSHIP, TransferLeadershipRequest.getDefaultInstance());
+        TestNodes.await(
+                () ->
+                        succeeds(
+                                relayed,
+                                KvMethod.TRANSFER_LEADERSHIP,
+                                TransferLeadershipRequest.getDefaultInstance()));
         assertThatThrownBy(
                         () ->
                                 call(
@@ -337,6 +349,45 @@ class NamespaceRoutingTest {
                                         KvMethod.CHANGE_MEMBERS,
                                         ChangeMembersRequest.getDefaultInstance()))
                 .hasMessageContaining("quorate cluster rebalance");
+    }
+
+    private static void keepsWatchesThroughAChangeOfEngine(KvConnection relayed) {
+        try (BlockingSink<WatchReply> watch = watch(relayed)) {
+            ChangeEngineRequest change =
+                    ChangeEngineRequest.newBuilder().setEngine("paxos").build();
+            TestNodes.await(
+                    () ->
+                            succeeds(relayed, KvMethod.CHANGE_ENGINE, change)
+                                    || call(
+                                                    relayed,
+                                                    KvMethod.MEMBERS,
+                                                    MembersRequest.getDefaultInstance())
+                                            .getEngine()
+                                            .getName()
+                                            .equals("paxos"));
+            long version = call(relayed, KvMethod.WRITE, put("watched", 1)).getVersion();
+            TestNodes.await(() -> next(watch).orElseThrow().getThroughVersion() >= version);
+        }
+    }
+
+    private static <Q extends Message> boolean succeeds(
+            KvConnection connection, KvMethod<Q, ?> method, Q request) {
+        return connection
+                .call(method, request, PATIENCE_NANOS)
+                .handle((reply, failure) -> failure == null)
+                .join();
+    }
+
+    /** All replies of a stream, which is opened again after a change of the leader. */
+    private static <Q extends Message, A extends Message> List<A> read(
+            KvConnection connection, KvMethod<Q, A> method, Q request) {
+        return retrying(
+                () -> {
+                    try (BlockingSink<A> stream = new BlockingSink<>()) {
+                        stream.open(connection, method, request);
+                        return drain(stream);
+                    }
+                });
     }
 
     private static int consecutivePorts(int count) throws IOException {
@@ -364,23 +415,30 @@ class NamespaceRoutingTest {
         return write.build();
     }
 
-    /** Retries through changes of the leader, which balancing causes. */
     private static <Q extends Message, A extends Message> A call(
             KvConnection connection, KvMethod<Q, A> method, Q request) {
-        List<A> replies = new ArrayList<>();
-        TestNodes.await(
+        return retrying(
                 () -> {
                     connection.reconnect();
+                    return connection.call(method, request, PATIENCE_NANOS).join();
+                });
+    }
+
+    /** Retries through changes of the leader, which balancing causes. */
+    private static <T> T retrying(Supplier<T> attempt) {
+        List<T> results = new ArrayList<>();
+        TestNodes.await(
+                () -> {
                     try {
-                        return replies.add(connection.call(method, request, PATIENCE_NANOS).join());
-                    } catch (CompletionException e) {
+                        return results.add(attempt.get());
+                    } catch (CompletionException | KvFailure e) {
                         if (!PASSING.contains(KvFailure.of(e).detail().getCode())) {
                             throw KvFailure.of(e);
                         }
                         return false;
                     }
                 });
-        return replies.get(0);
+        return results.get(0);
     }
 
     /** Returns once the watch runs. */
