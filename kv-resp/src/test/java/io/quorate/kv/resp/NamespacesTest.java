@@ -285,4 +285,36 @@ class NamespacesTest {
         assertThat(connect(false).ask(BLOG, "ping")).isEqualTo("+OK +PONG");
         assertThat(connect(true).ask(BLOG, "ping")).isEqualTo("+OK +PONG");
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoginWaitsForALargeReplyBeforeIt(boolean isRelayed) throws IOException {
+        SocketClient client = inShop(isRelayed);
+        assertThat(client.ask("setrange k 99999 x")).isEqualTo(":100000");
+
+        client.send("mget" + " k".repeat(150), BLOG, "get k");
+
+        assertThat(client.reply().length()).isGreaterThan(15_000_000);
+        assertThat(client.reply() + " " + client.reply()).isEqualTo("+OK $-1");
+    }
+
+    @Test
+    void aRelayStopsReadingWhileItsReplicaDoes() throws IOException {
+        SocketClient client = inShop(true).send("blpop jobs 0");
+        SocketClient other = inShop(true);
+        String request = "exists " + "x".repeat(50_000);
+        CompletableFuture<Void> sent =
+                CompletableFuture.runAsync(
+                        () -> Collections.nCopies(800, request).forEach(client::send),
+                        task -> new Thread(task).start());
+
+        await(cluster.tunnels.get(0).other()::isHeldBack);
+        for (int i = 0; i < 500; i++) {
+            other.ask("get absent");
+        }
+
+        assertThat(sent).isNotDone();
+        other.ask("rpush jobs x");
+        assertThat(client.reply()).isEqualTo("*2 jobs x");
+    }
 }
