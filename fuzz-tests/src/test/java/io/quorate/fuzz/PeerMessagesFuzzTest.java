@@ -47,6 +47,7 @@ class PeerMessagesFuzzTest extends CombinedTarget {
                         entry('C', CallParsers.calls()),
                         entry('f', CallParsers.forwardedItems()),
                         entry('F', ServerPeerParsers.forwardedCalls()),
+                        entry('u', ServerPeerParsers.relayedBatches()),
                         entry('i', ServerPeerParsers.nodeInfos()),
                         entry('l', ServerPeerParsers.legacyMessages())));
     }

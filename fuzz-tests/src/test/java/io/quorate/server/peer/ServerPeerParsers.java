@@ -4,9 +4,11 @@ import static io.quorate.fuzz.Samples.CLUSTER;
 import static io.quorate.fuzz.Samples.PEER;
 import static io.quorate.fuzz.Samples.SELF;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.fuzz.DirectTransport;
@@ -25,8 +27,11 @@ import io.quorate.server.config.NodeConfigs;
 import io.quorate.server.forward.PeerForwarding;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
+import io.quorate.server.tunnel.Tunnels;
+import io.quorate.server.tunnel.v1.Batch;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The messages between servers. Their listeners drop what they cannot read, and never throw. */
@@ -51,6 +56,33 @@ public final class ServerPeerParsers {
                     ReservedGroups.LEGACY_ADDRESSES);
 
     private ServerPeerParsers() {}
+
+    /** A batch of a session of tunnels, whose acceptor has the boot 1. */
+    public static Parser relayedBatches() {
+        Batch.Builder batch = Batch.newBuilder().setAcceptorBoot(1).setSession(1).setNumber(1);
+        batch.addFramesBuilder().setOpen(ByteString.EMPTY);
+        batch.addFramesBuilder().setPiece(ByteString.copyFromUtf8("a"));
+        batch.addFramesBuilder().setLastPiece(ByteString.copyFromUtf8("b"));
+        batch.addFramesBuilder().setCredit(7);
+        batch.addFramesBuilder().setClose(true);
+        return Parser.of(
+                        () -> List.of(Bytes.wrap(batch.build().toByteArray())),
+                        payload ->
+                                Parser.unrefused(
+                                        () -> {
+                                            Tunnels tunnels =
+                                                    new Tunnels(
+                                                            new LoneNetwork(),
+                                                            (destination, tunnel) ->
+                                                                    Optional.of("refused"),
+                                                            SCHEDULER);
+                                            tunnels.receive(SELF, true, payload);
+                                            tunnels.receive(SELF, false, payload);
+                                            tunnels.close();
+                                            return tunnels;
+                                        }))
+                .withDamagedMax(1_000);
+    }
 
     /** The body of a call: the boot that it is for, the calls that have ended, and the request. */
     public static Parser forwardedCalls() {
@@ -163,6 +195,26 @@ public final class ServerPeerParsers {
     }
 
     /** Runs the tasks that are due at once. Its time stands still. */
+    private static final class LoneNetwork implements Tunnels.Network {
+        @Override
+        public long boot() {
+            return 1;
+        }
+
+        @Override
+        public Optional<Long> bootOf(NodeId node) {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean isConnected(NodeId node) {
+            return true;
+        }
+
+        @Override
+        public void send(NodeId to, boolean isFromOpener, Bytes payload) {}
+    }
+
     private static final class DirectScheduler implements Scheduler {
 
         @Override

@@ -24,7 +24,6 @@ import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -101,21 +100,7 @@ final class PortSharer implements FrontEndOpener, NodeService {
     /** Runs on the scheduler. */
     private void check() {
         EngineStatus status = engine.status();
-        Optional<Namespace> entry =
-                home.catalog()
-                        .known(home.name())
-                        .filter(known -> known.getId() == home.created().getId());
-        boolean able =
-                status.health() == EngineStatus.Health.STARTING
-                        ? canServe
-                        : entry.filter(
-                                                known ->
-                                                        isInService(
-                                                                known,
-                                                                status.node(),
-                                                                status.membership()))
-                                        .isPresent()
-                                && health.state() != ServingState.STOPPED;
+        boolean able = status.health() == EngineStatus.Health.STARTING ? canServe : isAble(status);
         if (able != canServe || status.leading() != wasLeading) {
             wasLeading = status.leading();
             peersOfNode.announceChange();
@@ -124,6 +109,15 @@ final class PortSharer implements FrontEndOpener, NodeService {
             canServe = able;
             switching.runWithin(0);
         }
+    }
+
+    private boolean isAble(EngineStatus status) {
+        return health.state() != ServingState.STOPPED
+                && home.catalog()
+                        .known(home.name())
+                        .filter(entry -> entry.getId() == home.created().getId())
+                        .filter(entry -> isInService(entry, status.node(), status.membership()))
+                        .isPresent();
     }
 
     /**
