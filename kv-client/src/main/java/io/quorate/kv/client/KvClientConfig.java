@@ -5,6 +5,7 @@ import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.access.NamespacePrefix;
 import java.time.Duration;
 import java.util.List;
 
@@ -65,6 +66,10 @@ public record KvClientConfig(
                                 + endpoint
                                 + " as plain text: use TLS, or allow plain tokens");
             }
+        }
+        if (!security.namespace().map(NamespacePrefix::isName).orElse(true)) {
+            throw new IllegalArgumentException(
+                    "the name of a namespace has 1 to 63 lower case letters, digits and -, with no - at either end");
         }
         if (timeout.isZero() || timeout.isNegative()) {
             throw new IllegalArgumentException("timeout " + timeout + " is not positive");

@@ -3,7 +3,6 @@ package io.quorate.kv.protocol;
 import io.quorate.admin.wire.Recipient;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
-import io.quorate.kv.protocol.access.NamespacePrefix;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -35,13 +34,6 @@ public record KvSecurity(
     public static final KvSecurity NONE =
             new KvSecurity(Optional.empty(), Optional.empty(), false, false);
 
-    public KvSecurity {
-        if (namespace.isPresent() && !NamespacePrefix.isName(namespace.get())) {
-            throw new IllegalArgumentException(
-                    "the name of a namespace has 1 to 63 lower case letters, digits and -, with no - at either end");
-        }
-    }
-
     /** Creates the security of a client that is not a node. */
     public KvSecurity(
             Optional<KvTls> tls, Optional<KvToken> token, boolean plainTokens, boolean forwards) {
@@ -60,8 +52,6 @@ public record KvSecurity(
 
     /**
      * Returns a copy whose calls are for this namespace. A node that does not have it refuses them.
-     *
-     * @throws IllegalArgumentException if no namespace can have this name
      */
     public KvSecurity inNamespace(String name) {
         return new KvSecurity(
