@@ -107,6 +107,11 @@ public final class NodeAccess implements AccessControl, NodeService {
     }
 
     @Override
+    public boolean showsStatusTo(KvCaller caller) {
+        return callers.showsStatusTo(caller);
+    }
+
+    @Override
     public boolean isCurrent() {
         return stored.isCurrent();
     }

@@ -54,6 +54,11 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
     /** In a further namespace, the users of {@code default}, which decide who operates it. */
     private final Optional<StoredUsers> ofDefault;
 
+    /** A revision that this node knew before it started. */
+    private volatile long beforeStart;
+
+    private volatile Runnable listener = () -> {};
+
     StoredUsers(
             KvGroup group,
             VersionedStore store,
@@ -112,7 +117,9 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
                 .thenApply(
                         table -> {
                             adopt(table);
-                            confirmedFor.accumulateAndGet(ofPeers, Math::max);
+                            if (confirmedFor.getAndAccumulate(ofPeers, Math::max) == NEVER) {
+                                listener.run();
+                            }
                             return table;
                         })
                 .thenCompose(table -> tryDefault().thenApply(tried -> table));
@@ -154,6 +161,7 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
             index.accumulateAndGet(
                     new UserIndex(table),
                     (old, next) -> table.getRevision() > old.table().getRevision() ? next : old);
+            listener.run();
         }
     }
 
@@ -171,9 +179,24 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
      */
     UserIndex indexUnlessOutdated() {
         long ofPeers = peers.usersRevision();
-        return Math.max(confirmedFor.get(), revision()) < ofPeers && triedFor.get() >= ofPeers
+        boolean lagsPeers =
+                Math.max(confirmedFor.get(), revision()) < ofPeers && triedFor.get() >= ofPeers;
+        return lagsPeers || (confirmedFor.get() == NEVER && revision() < beforeStart)
                 ? UserIndex.CLOSED
                 : index();
+    }
+
+    /**
+     * @param onChange runs when {@link #revisionToRemember} may have changed, and must not block
+     */
+    void remember(long revisionBeforeStart, Runnable onChange) {
+        beforeStart = revisionBeforeStart;
+        listener = onChange;
+    }
+
+    /** A confirmed copy counts even if it is older, as it is after a restore. */
+    long revisionToRemember() {
+        return confirmedFor.get() == NEVER ? Math.max(beforeStart, revision()) : revision();
     }
 
     /** 0 in {@code default} itself. */

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -33,10 +32,8 @@ final class UserThreads implements NodeService {
     /** How long one change of a further namespace may go on hashing passwords. */
     private static final long EDIT_MILLIS_MAX = 3_000;
 
-    private final ExecutorService hashing =
-            Executors.newSingleThreadExecutor(DaemonThreads.named("passwords"));
-    private final ExecutorService updating =
-            Executors.newSingleThreadExecutor(DaemonThreads.named("user-changes"));
+    private final ExecutorService hashing = DaemonThreads.whileNeeded("passwords");
+    private final ExecutorService updating = DaemonThreads.whileNeeded("user-changes");
     private final Scheduler scheduler;
     private final Logins logins;
 

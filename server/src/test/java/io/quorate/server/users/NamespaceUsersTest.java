@@ -92,4 +92,29 @@ class NamespaceUsersTest {
                                             && line.matches(".*\"namespace\": ?\"shop\".*"));
         }
     }
+
+    @Test
+    void crashDoesNotOpenTheNamespacesOfAClosedCluster() throws IOException {
+        try (TestNodes nodes =
+                TestNodes.replicated(
+                        directory, 3, "consensus.engine=raft", "consensus.storage=wal")) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            namespaces.create("shop", "raft", 1);
+            namespaces
+                    .part(1, NodeAccess.class)
+                    .changeUsers(WHO, editor -> editor.setLoginRequired(true))
+                    .toCompletableFuture()
+                    .join();
+            Path saved = nodes.node(1).config().dataDirectory().resolve(SavedUsersRevision.FILE);
+            TestNodes.await(() -> Files.exists(saved));
+            for (int node = 3; node >= 1; node--) {
+                nodes.node(node).kill();
+                nodes.stop(node);
+            }
+            nodes.start(1);
+
+            AccessControl shop = namespaces.part(1, "shop", NodeAccess.class);
+            assertThat(shop.identify(CALLER).isKnown()).isFalse();
+        }
+    }
 }

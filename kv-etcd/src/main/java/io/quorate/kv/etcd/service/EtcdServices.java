@@ -214,11 +214,11 @@ public final class EtcdServices implements Destination {
         return KeyRules.write(rights, KeyRules.span(leader.getKey()), true);
     }
 
-    /** The page {@code /metrics}. Like the node's own, only a users file closes it. */
+    /** The page {@code /metrics}. It is as open as the status. */
     public CompletionStage<String> metrics(KvCaller caller) {
         AccessControl control = access.control();
         Rights rights = control.identify(caller);
-        if (rights.isKnown() || !control.hasUsersFile()) {
+        if (rights.isKnown() || control.showsStatusTo(caller)) {
             return metrics.page();
         }
         control.audit()

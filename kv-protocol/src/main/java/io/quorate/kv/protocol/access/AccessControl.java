@@ -40,6 +40,11 @@ public interface AccessControl {
     /** Whether the node has a users file, and so never {@link #admitsAnonymous}. */
     boolean hasUsersFile();
 
+    /** Whether a caller that is not admitted may see the status and the metrics anyway. */
+    default boolean showsStatusTo(KvCaller caller) {
+        return !hasUsersFile();
+    }
+
     /**
      * Whether this node's copy of the users is known to be that of the cluster. It is not after a
      * start, or while the node lags behind a change. Until it is, a request that writes or reads
