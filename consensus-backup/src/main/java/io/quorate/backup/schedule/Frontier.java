@@ -56,6 +56,11 @@ final class Frontier {
         return Optional.ofNullable(snapshot);
     }
 
+    /** Whether the newest snapshot has all commands up to a position. */
+    synchronized boolean hasSnapshotOf(long needed) {
+        return snapshot != null && snapshot.position() >= needed;
+    }
+
     synchronized long position() {
         return position;
     }

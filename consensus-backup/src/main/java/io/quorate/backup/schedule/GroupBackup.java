@@ -57,12 +57,16 @@ final class GroupBackup {
     private final ObjectStore store;
     private final Spool spool;
     private final LongSupplier ownClock;
-    private final long startMillis;
+
     private final AtomicReference<@Nullable Failure> logFailure = new AtomicReference<>();
     private final AtomicReference<@Nullable Failure> snapshotFailure = new AtomicReference<>();
 
     private volatile @Nullable BackupSubject subject;
     private volatile Frontier frontier;
+
+    /** When the backups started, or last needed no snapshot since their group was idle. */
+    private volatile long restedMillis;
+
     private volatile boolean isForked;
     private volatile boolean isClosed;
 
@@ -80,8 +84,8 @@ final class GroupBackup {
         this.store = store;
         this.spool = spool;
         this.ownClock = ownClock;
-        this.startMillis = ownClock.getAsLong();
-        this.frontier = new Frontier(startMillis);
+        this.restedMillis = ownClock.getAsLong();
+        this.frontier = new Frontier(restedMillis);
     }
 
     StateMachine record(StateMachine state, Function<Bytes, OptionalLong> times) {
@@ -98,6 +102,10 @@ final class GroupBackup {
     }
 
     void uploadLog() {
+        if (Objects.requireNonNull(subject).restsWhenIdle()
+                && frontier.hasSnapshotOf(spool.needed())) {
+            restedMillis = nowMillis();
+        }
         attempt("the log", logFailure, current -> current.log().run(nowMillis()));
     }
 
@@ -239,7 +247,7 @@ final class GroupBackup {
         }
         long dueMillis =
                 Math.max(
-                        startMillis,
+                        restedMillis,
                         status.snapshotTime().map(Instant::toEpochMilli).orElse(nowMillis)
                                 + 2 * settings.intervalMillis());
         return nowMillis > dueMillis + LATE_MILLIS

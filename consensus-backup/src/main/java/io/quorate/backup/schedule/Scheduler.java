@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -25,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -43,8 +46,10 @@ final class Scheduler implements BackupScheduler {
     private final ScheduledExecutorService logs;
     private final ScheduledExecutorService snapshots;
 
-    /** Once a last upload has timed out, further groups close without waiting. */
-    private volatile boolean isStoreStuck;
+    private final Set<GroupBackup> started = new CopyOnWriteArraySet<>();
+
+    /** While a last upload that has timed out goes on, further groups close without waiting. */
+    private volatile Future<?> overdue = CompletableFuture.allOf();
 
     Scheduler(NodeId self, Path folder, BackupSettings settings, ObjectStore store) {
         this.spools = folder.resolve(SPOOLS);
@@ -57,6 +62,14 @@ final class Scheduler implements BackupScheduler {
                         System::nanoTime);
         this.logs = newThread("backup-log-" + self);
         this.snapshots = newThread("backup-snapshots-" + self);
+        eachTick(logs, GroupBackup::uploadLog);
+        eachTick(snapshots, GroupBackup::uploadSnapshot);
+    }
+
+    private void eachTick(ScheduledExecutorService thread, Consumer<GroupBackup> step) {
+        long tick = settings.ticks(1);
+        thread.scheduleWithFixedDelay(
+                () -> started.forEach(step), tick, tick, TimeUnit.MILLISECONDS);
     }
 
     private static ScheduledExecutorService newThread(String name) {
@@ -100,7 +113,6 @@ final class Scheduler implements BackupScheduler {
 
     private final class Scheduled implements ScheduledBackup {
         private final GroupBackup backup;
-        private final List<Future<?>> tasks = new CopyOnWriteArrayList<>();
 
         Scheduled(GroupBackup backup) {
             this.backup = backup;
@@ -114,13 +126,7 @@ final class Scheduler implements BackupScheduler {
         @Override
         public void start(BackupSubject subject) {
             backup.start(subject);
-            long tick = settings.ticks(1);
-            tasks.add(
-                    logs.scheduleWithFixedDelay(
-                            backup::uploadLog, tick, tick, TimeUnit.MILLISECONDS));
-            tasks.add(
-                    snapshots.scheduleWithFixedDelay(
-                            backup::uploadSnapshot, 0, tick, TimeUnit.MILLISECONDS));
+            started.add(backup);
         }
 
         @Override
@@ -135,21 +141,21 @@ final class Scheduler implements BackupScheduler {
 
         @Override
         public void close() {
-            tasks.forEach(task -> task.cancel(false));
-            if (!tasks.isEmpty() && !isStoreStuck && !backup.isLogFailing()) {
+            if (started.remove(backup) && overdue.isDone() && !backup.isLogFailing()) {
                 awaitLastUpload();
             }
-            tasks.clear();
             backup.close();
         }
 
         private void awaitLastUpload() {
+            Future<?> upload = CompletableFuture.allOf();
             try {
-                logs.submit(backup::uploadLastLog).get(CLOSE_SECONDS, TimeUnit.SECONDS);
+                upload = logs.submit(backup::uploadLastLog);
+                upload.get(CLOSE_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (TimeoutException | ExecutionException | RejectedExecutionException e) {
-                isStoreStuck = true;
+                overdue = upload;
                 LOG.warn(
                         "the last commands are not in the backups; they follow after the next start");
             }

@@ -66,6 +66,9 @@ final class SnapshotSchedule {
     private long lastDigest;
     private long retryTicks;
 
+    /** What the replica needed at the last poll. */
+    private long polled = -1;
+
     SnapshotSchedule(
             Archive archive,
             BackupSettings settings,
@@ -88,11 +91,10 @@ final class SnapshotSchedule {
      */
     boolean run(long nowMillis, long needed, boolean mayWrite)
             throws IOException, InterruptedException {
-        boolean isWanted = needed > 0 && isDue(nowMillis);
-        long pauseTicks = retryTicks > 0 ? retryTicks : isWanted ? DUE_POLL_TICKS : POLL_TICKS;
-        if (!sincePoll.isOver(nowMillis, settings.ticks(pauseTicks))) {
+        if (!sincePoll.isOver(nowMillis, settings.ticks(pauseTicks(nowMillis, needed)))) {
             return false;
         }
+        polled = needed;
         sincePoll.begin(nowMillis);
         retryTicks = DUE_POLL_TICKS;
         if (!archive.snapshots().equals(names)
@@ -101,7 +103,7 @@ final class SnapshotSchedule {
         }
         requireNotBehind();
         boolean hasNoEffect = false;
-        if (needed == 0 || !isDue(nowMillis)) {
+        if (!isDue(nowMillis, needed)) {
             parts = OptionalInt.empty();
         } else if (isOwnTurn(nowMillis) && mayWrite) {
             // A failed upload has cost a snapshot, unlike a failed poll.
@@ -115,6 +117,16 @@ final class SnapshotSchedule {
         }
         retryTicks = hasNoEffect ? POLL_TICKS : 0;
         return true;
+    }
+
+    private long pauseTicks(long nowMillis, long needed) {
+        if (retryTicks > 0) {
+            return retryTicks;
+        }
+        if (isDue(nowMillis, needed)) {
+            return DUE_POLL_TICKS;
+        }
+        return subject.restsWhenIdle() && needed == polled ? SURVEY_TICKS : POLL_TICKS;
     }
 
     private SnapshotSurvey survey(long nowMillis) throws IOException {
@@ -150,7 +162,13 @@ final class SnapshotSchedule {
         return names.isEmpty() ? 0 : names.get(names.size() - 1).position();
     }
 
-    private boolean isDue(long nowMillis) {
+    private boolean isDue(long nowMillis, long needed) {
+        if (needed == 0
+                || (subject.restsWhenIdle()
+                        && frontier.hasSnapshotOf(needed)
+                        && !isNewestDamaged)) {
+            return false;
+        }
         long ageMillis =
                 frontier.snapshot()
                         .map(last -> Math.abs(nowMillis - last.timeMillis()))

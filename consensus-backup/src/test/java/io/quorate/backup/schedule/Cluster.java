@@ -48,6 +48,7 @@ final class Cluster {
     record Slot(long position, Optional<String> command, long timeMillis) {}
 
     final MemoryStore store;
+    boolean restsWhenIdle;
     final List<Slot> log = new ArrayList<>();
     final List<Node> nodes = new ArrayList<>();
     final List<String> damage = new ArrayList<>();
@@ -182,6 +183,11 @@ final class Cluster {
         Node(int id) {
             this.id = id;
             start(0);
+        }
+
+        @Override
+        public boolean restsWhenIdle() {
+            return restsWhenIdle;
         }
 
         Path spool() {

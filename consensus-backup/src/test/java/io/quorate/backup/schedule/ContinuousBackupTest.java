@@ -231,6 +231,24 @@ class ContinuousBackupTest extends BackupRig {
     }
 
     @Test
+    void aGroupThatRestsTakesNoSnapshotUntilItsNextCommand() throws IOException {
+        Cluster cluster = cluster("interval", "60s");
+        cluster.restsWhenIdle = true;
+        cluster.write("last");
+        cluster.pass(70);
+        long before = store.putBytes;
+        cluster.pass(600);
+        assertThat(store.putBytes).isEqualTo(before);
+
+        cluster.write("next");
+        assertThat(cluster.node(1).backup.concerns()).isEmpty();
+        int snapshots = cluster.archive().snapshots().size();
+        cluster.pass(5);
+        assertThat(cluster.archive().snapshots()).hasSize(snapshots + 1);
+        cluster.assertRestores(RestorePoint.LATEST);
+    }
+
+    @Test
     void twoClustersOfOneNameShareAStore() throws IOException {
         Cluster one = cluster("interval", "5s", "keep", "10s");
         Cluster other =

@@ -18,7 +18,7 @@ public interface BackupSubject {
 
     /**
      * Tells this group from all others of its cluster's name, also from earlier ones: letters,
-     * digits and {@code -}. Empty until the group is founded.
+     * digits, {@code -} and {@code _}. Empty until the group is founded.
      */
     Optional<String> history();
 
@@ -31,6 +31,11 @@ public interface BackupSubject {
     /** Has the engine take a snapshot with all commands up to an applied position, and opens it. */
     default StateFiles snapshot(long position) throws IOException, InterruptedException {
         return StoredState.take((SwitchableEngine) engine(), position, SnapshotFiles::of);
+    }
+
+    /** Whether a state that is in the archive gets no further snapshot, which would wake it. */
+    default boolean restsWhenIdle() {
+        return false;
     }
 
     /** The requests in a command that delete or replace much at once, as lines for operators. */

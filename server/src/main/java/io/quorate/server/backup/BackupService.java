@@ -38,6 +38,7 @@ final class BackupService implements NodeService, StatusPart {
 
     @Override
     public void addTo(StatusReply.Builder status) {
+        backups.concernOfFurther().ifPresent(concern -> StatusNotes.concern(status, concern));
         backups.backup()
                 .ifPresent(
                         backup -> {

@@ -1,13 +1,16 @@
 package io.quorate.server.backup;
 
 import io.micronaut.context.BeanProvider;
+import io.quorate.admin.v1.Namespace;
 import io.quorate.api.Bytes;
+import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.api.support.OpenParts;
 import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.program.Programs;
+import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupScheduler;
@@ -16,6 +19,7 @@ import io.quorate.runtime.backup.LinkedSnapshot;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.support.StateFiles;
+import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
@@ -26,11 +30,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The scheduled backups of the node's group. Without any in the config, it does nothing. */
+/** The scheduled backups of one namespace at a node. Without any in the config, it does nothing. */
 public final class NodeBackups implements AutoCloseable {
     private static final String HISTORY_FILE = "backup-history";
     private static final String SNAPSHOT_FOLDER = "backup-snapshot";
@@ -42,7 +48,14 @@ public final class NodeBackups implements AutoCloseable {
     private final BeanProvider<Clocks> clocks;
 
     private final OpenParts parts = new OpenParts();
+
+    /** Those from {@link #forNamespace} that are open. */
+    private final Set<NodeBackups> further = ConcurrentHashMap.newKeySet();
+
     private final Optional<BackupScheduler> scheduler;
+
+    /** Empty for {@code default}. */
+    private final Optional<NamespaceHome> namespace;
 
     private volatile @Nullable ScheduledBackup backup;
     private volatile @Nullable StateMachine recorded;
@@ -56,10 +69,64 @@ public final class NodeBackups implements AutoCloseable {
             Optional<BackupScheduler> scheduler,
             VersionedStore store,
             BeanProvider<Clocks> clocks) {
+        this(config, scheduler, store, clocks, Optional.empty());
+        scheduler.ifPresent(parts::add);
+    }
+
+    private NodeBackups(
+            NodeConfig config,
+            Optional<BackupScheduler> scheduler,
+            VersionedStore store,
+            BeanProvider<Clocks> clocks,
+            Optional<NamespaceHome> namespace) {
         this.config = config;
         this.store = store;
         this.clocks = clocks;
-        this.scheduler = scheduler.map(parts::add);
+        this.scheduler = scheduler;
+        this.namespace = namespace;
+    }
+
+    /**
+     * The backups of a further namespace, which share the threads and the spool's space of these.
+     */
+    public NodeBackups forNamespace(
+            NamespaceHome home, VersionedStore itsStore, BeanProvider<Clocks> itsClocks) {
+        NodeBackups added =
+                new NodeBackups(config, scheduler, itsStore, itsClocks, Optional.of(home));
+        further.add(added);
+        added.parts.add(() -> further.remove(added));
+        return added;
+    }
+
+    /**
+     * One concern for all further namespaces. It names none, since any client of the node may read
+     * it.
+     */
+    Optional<Concern> concernOfFurther() {
+        long count =
+                further.stream()
+                        .flatMap(each -> each.backup().stream())
+                        .filter(each -> !each.concerns().isEmpty())
+                        .count();
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(
+                        new Concern(
+                                "backup",
+                                "at node "
+                                        + config.self()
+                                        + ", the backups of "
+                                        + (count == 1
+                                                ? "a further namespace"
+                                                : count + " further namespaces")
+                                        + " fail or lag",
+                                "the node's log and the status of each namespace say why",
+                                "quorate cluster status --namespace NAME"));
+    }
+
+    /** Deletes the spool of a further namespace whose replica leaves this node. */
+    public void removeSpool(int group) {
+        scheduler.ifPresent(shared -> shared.remove(group));
     }
 
     /**
@@ -68,7 +135,9 @@ public final class NodeBackups implements AutoCloseable {
      * @param incarnation that of the node's log storage
      */
     public StateMachine record(StateMachine machine, UUID incarnation) {
-        return scheduler.isEmpty() ? machine : record(machine, incarnation.toString());
+        String owner =
+                namespace.map(home -> "-" + Long.toHexString(home.created().getId())).orElse("");
+        return scheduler.isEmpty() ? machine : record(machine, incarnation + owner);
     }
 
     /** As {@link #record}. A standalone node has no history, so it keeps an ID in a file. */
@@ -87,12 +156,14 @@ public final class NodeBackups implements AutoCloseable {
     }
 
     private StateMachine record(StateMachine machine, String id) {
+        int group = namespace.map(home -> home.created().getGroup()).orElse(0);
         ScheduledBackup added =
                 parts.add(
                         scheduler
                                 .orElseThrow()
                                 .add(
-                                        BackupOrigin.ofServer(config.cluster(), config.self()),
+                                        new BackupOrigin(
+                                                config.cluster(), config.self(), false, group),
                                         () -> id));
         StateMachine wrapped = added.record(machine, this::unixTimeOf);
         storage = id;
@@ -134,6 +205,9 @@ public final class NodeBackups implements AutoCloseable {
                 new DestructiveRequests(Programs.onClassPath());
         private final Clocks time = clocks.get();
 
+        /** Outlasts the namespace's deletion, after which its last commands are uploaded. */
+        private volatile Optional<Namespace> readyEntry = Optional.empty();
+
         Subject(ConsensusEngine engine, Optional<HistoryGate> gate, Digests digests) {
             this.engine = engine;
             this.gate = gate;
@@ -147,7 +221,33 @@ public final class NodeBackups implements AutoCloseable {
 
         @Override
         public Optional<String> history() {
-            return gate.isPresent() ? gate.get().status().id() : Optional.of(storage);
+            Optional<String> cluster =
+                    gate.isPresent() ? gate.get().status().id() : Optional.of(storage);
+            return namespace.isEmpty()
+                    ? cluster
+                    : cluster.flatMap(id -> archiveOf(id, namespace.get().entry()));
+        }
+
+        /** Until a namespace is ready, its founder may begin it again with other commands. */
+        private Optional<String> archiveOf(String history, Namespace entry) {
+            if (entry.getReady()) {
+                readyEntry = Optional.of(entry);
+            }
+            return readyEntry.map(
+                    ready ->
+                            new NamespaceArchive(
+                                            history,
+                                            ready.getName(),
+                                            ready.getId(),
+                                            new KeptWindow(
+                                                    ready.getHistoryVersions(),
+                                                    ready.getHistoryBytes()))
+                                    .toString());
+        }
+
+        @Override
+        public boolean restsWhenIdle() {
+            return namespace.isPresent();
         }
 
         @Override
