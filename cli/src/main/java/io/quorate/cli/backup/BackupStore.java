@@ -6,6 +6,7 @@ import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.store.ObjectStore;
 import io.quorate.backup.store.ObjectStores;
 import io.quorate.cli.command.UsageException;
+import io.quorate.server.backup.NamespaceArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +40,10 @@ public record BackupStore(String location, ObjectStore store) implements AutoClo
      * The archives that a user may mean; at least one.
      *
      * @param name a cluster's name, or the beginning of an {@link ArchiveId} with it; or empty
+     * @param namespace empty for {@code default}, and for applications
      */
-    public List<Archive> archives(String name, OptionalInt group) throws IOException {
+    public List<Archive> archives(String name, OptionalInt group, Optional<String> namespace)
+            throws IOException {
         List<ArchiveId> all = ArchiveId.allIn(store);
         if (all.isEmpty()) {
             throw new IOException(
@@ -49,12 +52,12 @@ public record BackupStore(String location, ObjectStore store) implements AutoClo
         }
         List<ArchiveId> matching =
                 all.stream()
+                        .filter(id -> isNamed(id, name))
                         .filter(
                                 id ->
-                                        name.isEmpty()
-                                                || (name.contains("/")
-                                                        ? id.toString().startsWith(name)
-                                                        : id.cluster().equals(name)))
+                                        NamespaceArchive.of(id)
+                                                .map(NamespaceArchive::name)
+                                                .equals(namespace))
                         .filter(
                                 id ->
                                         group.isEmpty()
@@ -69,13 +72,36 @@ public record BackupStore(String location, ObjectStore store) implements AutoClo
         return matching.stream().map(id -> new Archive(store, id)).toList();
     }
 
+    private static boolean isNamed(ArchiveId id, String name) {
+        return name.isEmpty()
+                || (name.contains("/")
+                        ? id.toString().startsWith(name)
+                        : id.cluster().equals(name));
+    }
+
+    /** The further namespaces that have backups, among those that {@code name} selects. */
+    public List<String> namespaces(String name) throws IOException {
+        return ArchiveId.allIn(store).stream()
+                .filter(id -> isNamed(id, name))
+                .flatMap(id -> NamespaceArchive.of(id).stream())
+                .map(NamespaceArchive::name)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** As {@link #archives}, but never guesses between two. */
-    public Archive archive(String name, OptionalInt group) throws IOException {
-        List<Archive> matching = archives(name, group);
+    public Archive archive(String name, OptionalInt group, Optional<String> namespace)
+            throws IOException {
+        List<Archive> matching = archives(name, group, namespace);
         if (matching.size() > 1) {
             throw new UsageException(
                     location
-                            + " has the backups of several clusters, which 'quorate cluster backup list' shows; choose by --of:"
+                            + " has the backups of several "
+                            + namespace.map(each -> "namespaces called " + each).orElse("clusters")
+                            + ", which 'quorate cluster backup list"
+                            + namespace.map(each -> " --namespace " + each).orElse("")
+                            + "' shows; choose by --of:"
                             + lines(matching.stream().map(Archive::id).toList()));
         }
         return matching.get(0);

@@ -1,6 +1,8 @@
 package io.quorate.cli.backup;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.api.ClusterId;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.local.ClusterFolder;
@@ -12,6 +14,7 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
 import io.quorate.server.config.NodeFolder;
+import io.quorate.server.namespace.NamespaceSalvage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +76,7 @@ public final class FolderRecovery {
         if (!isCommitted()) {
             commit(file, newName, sources);
         }
-        BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}));
+        BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}), notices);
         BackupInfo info = backup.info();
         members.dropRemoved();
         members.issueCertificates().ifPresent(notices);
@@ -94,13 +97,14 @@ public final class FolderRecovery {
         // The backup of an earlier attempt may be stale, since the nodes may have run after it was
         // written.
         DurableFiles.delete(file);
-        Salvage salvage =
-                ServerBackups.salvage(
-                        file,
-                        nodes().stream()
-                                .filter(node -> sources.isEmpty() || sources.contains(node.self()))
-                                .toList(),
-                        notices);
+        List<NodeConfig> survivors =
+                nodes().stream()
+                        .filter(node -> sources.isEmpty() || sources.contains(node.self()))
+                        .toList();
+        Salvage salvage = ServerBackups.salvage(file, survivors, Optional.empty(), notices);
+        for (String namespace : new NamespaceSalvage(nodes()).names()) {
+            salvage(namespace, survivors);
+        }
         try {
             members.rename(newName, salvage.info().engine());
         } catch (IOException e) {
@@ -110,6 +114,25 @@ public final class FolderRecovery {
             throw e;
         }
         notices.accept(salvage.summary());
+    }
+
+    /**
+     * The new cluster cannot use a namespace's old files, so its state is saved beside the config.
+     */
+    private void salvage(String namespace, List<NodeConfig> survivors) throws IOException {
+        Path file = unusedName(name() + "-namespace-" + namespace);
+        try {
+            ServerBackups.salvage(file, survivors, Optional.of(namespace), notices);
+            notices.accept(
+                    "namespace %s is saved; once the cluster runs: quorate namespace delete %s, and then: quorate namespace create %s --from-file %s"
+                            .formatted(namespace, namespace, namespace, ShellWord.of(file)));
+        } catch (IllegalStateException | ConsensusException e) {
+            notices.accept(
+                    "namespace "
+                            + namespace
+                            + " cannot be saved, and its files are only set aside: "
+                            + e.getMessage());
+        }
     }
 
     private List<NodeConfig> nodes() {

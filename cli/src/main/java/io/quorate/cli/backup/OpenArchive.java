@@ -7,8 +7,10 @@ import io.quorate.backup.restore.ArchiveReader;
 import io.quorate.backup.restore.StateRestore;
 import io.quorate.backup.restore.Verifier;
 import io.quorate.cli.command.UsageException;
+import io.quorate.kv.state.KeptWindow;
 import io.quorate.runtime.backup.BackupWriter;
 import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.server.backup.NamespaceArchive;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -59,7 +61,7 @@ public final class OpenArchive implements AutoCloseable {
         } else {
             RestorePoint translated = inPositions(point);
             restore = translated.equals(point) ? restore : new StateRestore(reader, translated);
-            try (ScratchState state = new ScratchState(scratch.path())) {
+            try (ScratchState state = stateIn(scratch.path())) {
                 result = restore.save(state.machine(), file);
             }
         }
@@ -81,7 +83,7 @@ public final class OpenArchive implements AutoCloseable {
             return point;
         }
         try (ScratchFolder folder = new ScratchFolder(scratch.path());
-                ScratchState state = new ScratchState(folder.path())) {
+                ScratchState state = stateIn(folder.path())) {
             long newest =
                     SnapshotSurvey.of(reader.archive()).newest().orElseThrow().name().position();
             new StateRestore(reader, new RestorePoint.Position(newest)).into(state.machine());
@@ -93,13 +95,21 @@ public final class OpenArchive implements AutoCloseable {
         }
     }
 
+    private ScratchState stateIn(Path folder) {
+        return new ScratchState(
+                folder,
+                NamespaceArchive.of(reader.archive().id())
+                        .map(NamespaceArchive::window)
+                        .orElse(KeptWindow.DEFAULT));
+    }
+
     /** See {@link Verifier#run}. Only the server's commands can be applied here. */
     public Verifier.Report verify(Optional<RestorePoint> since) throws IOException {
         if (SnapshotSurvey.of(reader.archive()).readable().stream()
                 .allMatch(index -> index.origin().isApplication())) {
             return new Verifier(reader, Optional.empty()).run(since);
         }
-        try (ScratchState state = new ScratchState(scratch.path())) {
+        try (ScratchState state = stateIn(scratch.path())) {
             return new Verifier(reader, Optional.of(state.machine())).run(since);
         }
     }

@@ -6,6 +6,7 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
+import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.config.NodeConfig;
@@ -19,7 +20,10 @@ public final class ScratchState implements AutoCloseable {
     private final VersionedStore versioned;
     private final StateMachine machine;
 
-    public ScratchState(Path scratch) {
+    /**
+     * @param window that of the state whose commands are applied
+     */
+    public ScratchState(Path scratch, KeptWindow window) {
         KvStoreProvider provider = KvStoreProvider.all().named(STORE);
         this.store =
                 provider.open(
@@ -28,7 +32,7 @@ public final class ScratchState implements AutoCloseable {
                                 KvLimits.DEFAULT,
                                 false,
                                 Settings.defaults(provider)));
-        this.versioned = new VersionedStore(store);
+        this.versioned = new VersionedStore(store, window);
         this.machine = new KvStateMachine(versioned);
     }
 

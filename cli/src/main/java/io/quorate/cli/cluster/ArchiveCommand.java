@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.backup.archive.Archive;
+import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ConfigFiles;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** A subcommand of {@code quorate cluster backup} that reads scheduled backups. */
-@Uses({Uses.JSON, "--group"})
+@Uses({Uses.JSON, Uses.NAMESPACE, "--group"})
 abstract class ArchiveCommand extends BaseCommand {
     @Mixin ArchiveOptions options = new ArchiveOptions();
 
@@ -44,7 +45,11 @@ abstract class ArchiveCommand extends BaseCommand {
                 config.filter(any -> location == null)
                         .map(read -> read.values().getOrDefault("cluster.name", ""))
                         .orElse("");
-        return store.archive(options.of().isEmpty() ? own : options.of(), group());
+        return store.archive(options.of().isEmpty() ? own : options.of(), group(), namespace());
+    }
+
+    final Optional<String> namespace() {
+        return parent.endpoints().namespace();
     }
 
     final OptionalInt group() {

@@ -2,9 +2,11 @@ package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
 import io.quorate.backup.restore.StateRestore;
+import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.BackupOutput;
 import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.backup.OpenArchive;
+import io.quorate.cli.backup.RestorePointConverter;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.RestorePoint;
@@ -67,9 +69,9 @@ final class BackupFetchCommand extends ArchiveCommand {
                         .put("timeMillis", result.timeMillis())
                         .put("application", origin.isApplication());
         String text =
-                "saved cluster %s as of position %s, of %s, in %s"
+                "saved %s as of position %s, of %s, in %s"
                         .formatted(
-                                origin.cluster(),
+                                BackupText.subject(origin.cluster().name(), namespace()),
                                 result.position(),
                                 Instant.ofEpochMilli(result.timeMillis()),
                                 file);

@@ -7,9 +7,11 @@ import io.quorate.backup.archive.LogName;
 import io.quorate.backup.archive.SnapshotIndex;
 import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.backup.restore.Coverage;
+import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.backup.CommandListing;
 import io.quorate.cli.backup.OpenArchive;
+import io.quorate.cli.backup.RestorePointConverter;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Warning;
@@ -36,6 +38,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  quorate cluster backup list --config quorate.toml --identity backup.key",
             "  quorate cluster backup list s3://backups/shop --json",
+            "  quorate cluster backup list backups --namespace jobs",
             "  quorate cluster backup list backups --identity backup.key --commands --since 2027-01-31T14:05:00Z --until 2027-01-31T14:06:00Z"
         })
 final class BackupListCommand extends ArchiveCommand {
@@ -86,8 +89,10 @@ final class BackupListCommand extends ArchiveCommand {
     @Override
     public Integer call() throws IOException {
         List<Contents> all = new ArrayList<>();
+        List<String> namespaces;
         try (BackupStore store = store(location)) {
-            for (Archive archive : store.archives(options.of(), group())) {
+            namespaces = store.namespaces(options.of());
+            for (Archive archive : store.archives(options.of(), group(), namespace())) {
                 SnapshotSurvey survey = SnapshotSurvey.of(archive);
                 all.add(
                         new Contents(
@@ -100,8 +105,16 @@ final class BackupListCommand extends ArchiveCommand {
         report(
                 new Json()
                         .put("backups", all.stream().map(BackupListCommand::json).toList())
+                        .put("namespaces", namespaces)
                         .put("complete", !isIncomplete),
-                () -> all.forEach(this::print));
+                () -> {
+                    all.forEach(this::print);
+                    if (namespace().isEmpty() && !namespaces.isEmpty()) {
+                        out().printf(
+                                        "%nthe store also has these namespaces, which --namespace lists: %s%n",
+                                        String.join(", ", namespaces));
+                    }
+                });
         return isIncomplete ? ExitCode.FAILED : ExitCode.DONE;
     }
 

@@ -7,6 +7,7 @@ import io.quorate.kv.v1.StatusReply;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Describes a cluster's scheduled backups as text. */
@@ -37,5 +38,12 @@ final class BackupText {
                         backup.getPosition(),
                         age.isZero() ? "up to date" : behind,
                         Amount.ago(Duration.ofMillis(backup.getSnapshotAgeMillis())));
+    }
+
+    /** Whose state a backup has. */
+    static String subject(String cluster, Optional<String> namespace) {
+        return namespace.map(name -> "namespace " + name + " of ").orElse("")
+                + "cluster "
+                + cluster;
     }
 }

@@ -7,14 +7,17 @@ import io.quorate.backup.archive.Sha256;
 import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.backup.restore.Coverage;
 import io.quorate.backup.restore.Verifier;
+import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.BackupInput;
 import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.backup.OpenArchive;
+import io.quorate.cli.backup.RestorePointConverter;
 import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.backup.ScratchState;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
+import io.quorate.kv.state.KeptWindow;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
@@ -102,7 +105,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
     }
 
     private static String restoredDigest(BackupFile backup, Path scratch) throws IOException {
-        try (ScratchState state = new ScratchState(scratch);
+        try (ScratchState state = new ScratchState(scratch, KeptWindow.DEFAULT);
                 InputStream in = backup.state(done -> {});
                 InputStream again = backup.state(done -> {})) {
             state.machine().restore(backup.info().position(), in);

@@ -1,19 +1,18 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
-import io.quorate.cli.backup.BackupDownload;
 import io.quorate.cli.backup.BackupOutput;
-import io.quorate.cli.command.Endpoints;
+import io.quorate.cli.backup.LiveBackup;
 import io.quorate.cli.command.ExitCode;
-import io.quorate.cli.command.Failure;
-import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.UsageException;
-import io.quorate.kv.client.KvAdmin;
-import io.quorate.kv.client.KvClientException;
+import io.quorate.cli.command.Warning;
+import io.quorate.cli.namespace.FurtherNamespaces;
 import io.quorate.runtime.backup.BackupInfo;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -62,43 +61,24 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
         if (file == null) {
             throw new UsageException("name the new FILE, or one of keygen, list, verify and fetch");
         }
-        KvClientException refusal = Failure.nobodyAnswers();
-        Endpoints endpoints = endpoints();
-        endpoints.requireSameCluster();
-        int left = endpoints.target().endpoints().size();
-        for (String endpoint : endpoints.target().endpoints()) {
-            // Divide the time so that each remaining node gets two shares: one for the backup to
-            // start, and one for a liveness check.
-            try (KvAdmin admin = KvAdmin.create(endpoints.configForPart(2 * left--))) {
-                BackupInfo info = save(admin, endpoint, file);
-                String text =
-                        "saved cluster %s as of position %s in %s"
-                                .formatted(info.cluster(), info.position(), file);
-                (BackupOutput.isPipe(file) ? err() : out())
-                        .println(json() ? json(file, info) : text);
-                return ExitCode.DONE;
-            } catch (KvClientException e) {
-                // If all nodes fail, report an error that a node returned rather than "no answer".
-                refusal = e.isUnanswered() ? refusal : e;
-            }
+        Optional<String> namespace = endpoints().namespace();
+        BackupInfo info = new LiveBackup(endpoints(), namespace, local, out(), err()).saveIn(file);
+        String text =
+                "saved %s as of position %s in %s"
+                        .formatted(
+                                BackupText.subject(info.cluster(), namespace),
+                                info.position(),
+                                file);
+        (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json(file, info) : text);
+        List<String> lacking =
+                namespace.isEmpty() ? new FurtherNamespaces(endpoints(), err()).names() : List.of();
+        if (!lacking.isEmpty()) {
+            Warning.print(
+                    err(),
+                    "this backup lacks the further namespaces; save each by --namespace: "
+                            + String.join(", ", lacking));
         }
-        throw refusal;
-    }
-
-    private BackupInfo save(KvAdmin admin, String endpoint, Path target) throws IOException {
-        try (BackupOutput output = new BackupOutput(target, out())) {
-            BackupDownload download = new BackupDownload(output, new ProgressLine(err(), "bytes"));
-            try {
-                admin.backup(endpoint, local, download);
-            } catch (KvClientException e) {
-                if (BackupOutput.isPipe(target) && download.hasBegun()) {
-                    // A pipe cannot begin again with the next node.
-                    throw new IOException("the backup is incomplete: " + e.getMessage());
-                }
-                throw e;
-            }
-            return download.finish();
-        }
+        return ExitCode.DONE;
     }
 
     static Json json(Path file, BackupInfo info) {

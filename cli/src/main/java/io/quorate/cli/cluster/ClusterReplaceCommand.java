@@ -4,6 +4,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.namespace.FurtherNamespaces;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Option;
                     + " certificate.",
             "The node becomes a learner, fetches a snapshot from the leader when it starts, and"
                     + " votes again once it has caught up. Files that it still has are set aside"
-                    + " in its folder.",
+                    + " in its folder. It then gets its namespaces back from their other replicas.",
             "In a cluster of 'quorate up', this command starts the node. Elsewhere it waits for"
                     + " you or your supervisor to start it. If it is interrupted, repeat it."
         },
@@ -78,9 +79,14 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                         "it stays a learner until you repeat this command",
                         () -> managed.ifPresent(nodes -> nodes.requireRunning(node)));
         String done = isLost ? "was replaced" : "runs with its data";
-        return staysLearner
-                ? new Result(done + ", and is a learner", admin.members())
-                : new Result(done + ", and is a voter", admin.promote(node, OptionalLong.empty()));
+        Result result =
+                staysLearner
+                        ? new Result(done + ", and is a learner", admin.members())
+                        : new Result(
+                                done + ", and is a voter",
+                                admin.promote(node, OptionalLong.empty()));
+        new FurtherNamespaces(endpoints(), err()).awaitRebuilt(node, timeout);
+        return result;
     }
 
     private static Predicate<ManagedNodes> isLearner(NodeId node) {

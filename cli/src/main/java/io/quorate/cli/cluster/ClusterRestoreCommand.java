@@ -4,10 +4,12 @@ import io.quorate.admin.json.Json;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.api.support.OpenParts;
+import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.BackupInput;
 import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.backup.OpenArchive;
 import io.quorate.cli.backup.Restoration;
+import io.quorate.cli.backup.RestorePointConverter;
 import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.command.ConfigFiles;
@@ -16,6 +18,7 @@ import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
+import io.quorate.cli.command.Warning;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
@@ -164,7 +167,9 @@ final class ClusterRestoreCommand extends ClusterCommand {
         try (BackupStore store = archive.store(source, config);
                 StagedFile staged = new StagedFile(file);
                 OpenArchive open =
-                        archive.open(store.archive(archive.of(), groupInStore()), err())) {
+                        archive.open(
+                                store.archive(archive.of(), groupInStore(), Optional.empty()),
+                                err())) {
             origin = store.location();
             open.save(point, staged);
         }
@@ -204,7 +209,9 @@ final class ClusterRestoreCommand extends ClusterCommand {
             err().println(
                             "warning: the latest state may change; restore the other nodes --at the position that is printed below");
         }
-        BackupFile backup = ServerBackups.checked(read(Optional.of(given), temporary));
+        BackupFile backup =
+                ServerBackups.checked(
+                        read(Optional.of(given), temporary), text -> Warning.print(err(), text));
         // Validate all nodes before the first one is written.
         List<Restoration> restorations =
                 UsageException.ifInvalid(

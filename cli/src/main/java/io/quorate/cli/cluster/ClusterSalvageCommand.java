@@ -4,6 +4,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.api.NodeId;
 import io.quorate.cli.backup.BackupOutput;
+import io.quorate.cli.backup.RestorePointConverter;
 import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.command.ConfigFiles;
@@ -18,10 +19,13 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
+import io.quorate.server.namespace.NamespaceSalvage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,6 +42,7 @@ import picocli.CommandLine.Parameters;
                     + " files do not change. Writes may be lost, so this command asks first.",
             "With --at, it holds an earlier state, if the files still reach back that far."
                     + " Otherwise the command says which positions and times they cover.",
+            "With --namespace, it saves that namespace, for 'quorate namespace create --from-file'.",
             "It also turns the folder of a standalone node, or a copy of it, into a backup.",
             "For an application, name the folders of its stopped replicas by --data."
         },
@@ -47,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "  quorate cluster salvage before.backup --config quorate.toml --at 2027-01-31T14:05:09Z",
             "  quorate cluster salvage last.backup --data data-1"
         })
-@Uses({Uses.JSON, "--group"})
+@Uses({Uses.JSON, Uses.NAMESPACE, "--group"})
 final class ClusterSalvageCommand extends ClusterCommand {
 
     @Parameters(paramLabel = "FILE", description = ClusterBackupCommand.FILE_DESCRIPTION)
@@ -82,7 +87,8 @@ final class ClusterSalvageCommand extends ClusterCommand {
     @Override
     public Integer call() throws IOException {
         if (data.isGiven()) {
-            salvageApplication(data.folders(given(), "--config", "--node", "--set"));
+            salvageApplication(
+                    data.folders(given(), Uses.NAMESPACE, "--config", "--node", "--set"));
         } else if (configFile != null) {
             given().refuse("is for an application's --data", "--group");
             salvageServer(
@@ -111,12 +117,21 @@ final class ClusterSalvageCommand extends ClusterCommand {
     }
 
     private void salvageServer(List<NodeConfig> survivors) throws IOException {
+        Optional<String> namespace = endpoints().namespace();
+        Set<String> others = new NamespaceSalvage(survivors).names();
+        if (namespace.isEmpty() && !others.isEmpty()) {
+            warn(
+                    "this saves only the namespace default; add --namespace for each of "
+                            + String.join(", ", others));
+        }
         if (survivors.get(0).mode() == DeploymentMode.REPLICATED) {
             String plan =
-                    "This saves what is left of cluster %s in %s, for a new cluster."
+                    "This saves what is left of %s in %s, for a new %s."
                             .formatted(
-                                    survivors.get(0).cluster(),
-                                    survivors.stream().map(NodeConfig::dataDirectory).toList());
+                                    BackupText.subject(
+                                            survivors.get(0).cluster().name(), namespace),
+                                    survivors.stream().map(NodeConfig::dataDirectory).toList(),
+                                    namespace.isEmpty() ? "cluster" : "namespace");
             if (point.equals(RestorePoint.LATEST)) {
                 consent.require(plan, err());
             } else {
@@ -127,8 +142,13 @@ final class ClusterSalvageCommand extends ClusterCommand {
                 save(
                         (target, scratch) ->
                                 ServerBackups.salvage(
-                                        target, scratch, survivors, point, this::warn)),
-                "next, with the config of a new cluster: " + restore() + " --config NEW.toml");
+                                        target, scratch, survivors, namespace, point, this::warn)),
+                namespace.isPresent()
+                        ? "next, once the nodes run again: quorate namespace create NAME --from-file "
+                                + ShellWord.of(file)
+                        : "next, with the config of a new cluster: "
+                                + restore()
+                                + " --config NEW.toml");
     }
 
     private interface Source {

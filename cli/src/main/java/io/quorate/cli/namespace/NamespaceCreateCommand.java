@@ -1,12 +1,20 @@
 package io.quorate.cli.namespace;
 
 import com.google.common.collect.Maps;
+import com.google.protobuf.ByteString;
 import io.quorate.admin.v1.CreateNamespaceRequest;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
+import io.quorate.admin.v1.NamespaceRestore;
 import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.OptionValues;
+import io.quorate.cli.command.ProgressLine;
+import io.quorate.runtime.backup.BackupFile;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -25,12 +33,15 @@ import picocli.CommandLine.Parameters;
         name = "create",
         description = {
             "Creates a namespace, waits until it serves, and shows how to connect.",
+            "With --from or --from-file, it begins with a copy of a state, users included, while all others run. If that is interrupted, repeat it.",
             "The first one ends downgrades: from then on, no node can run 0.3.0 or older."
         },
         footer = {
             "  quorate namespace create shop",
             "  quorate namespace create shop --engine paxos --replicas 5 --quota 10GiB",
-            "  quorate namespace create jobs --resp-port 6400 --json"
+            "  quorate namespace create jobs --resp-port 6400 --json",
+            "  quorate namespace create shop-copy --from shop --engine raft",
+            "  quorate namespace create shop-before --from shop --at 2027-01-31T14:05:09Z --identity backup.key"
         })
 final class NamespaceCreateCommand extends NamespaceCommand {
 
@@ -63,23 +74,21 @@ final class NamespaceCreateCommand extends NamespaceCommand {
                     "The most that those versions may take (default: 16MiB). It never changes.")
     private @Nullable String historyBytes;
 
+    @Mixin private SourceOptions source = new SourceOptions();
     @Mixin private LimitOptions limits = new LimitOptions();
     @Mixin private WaitOptions wait = new WaitOptions(120);
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         Optional<Duration> timeout = wait.timeout();
+        source.validate(GivenOptions.of(spec));
         CreateNamespaceRequest request = request();
         try (NamespaceClient client = connect()) {
-            boolean isFirst = client.overview().getRevision() == 0;
-            Namespace created = client.calls().create(request);
-            err().println(
-                            "created namespace "
-                                    + name
-                                    + " on "
-                                    + NamespaceText.nodes(created.getNodesList()));
-            if (isFirst) {
-                err().println("it is the first: from now on, no node can run 0.3.0 or older");
+            NamespaceOverview before = client.overview();
+            if (source.isGiven()) {
+                restore(client, before, request);
+            } else {
+                create(client, before, request);
             }
             if (timeout.isPresent()) {
                 client.await(
@@ -91,6 +100,67 @@ final class NamespaceCreateCommand extends NamespaceCommand {
             describe(overview, NamespaceClient.find(overview, name));
         }
         return ExitCode.DONE;
+    }
+
+    private Namespace create(
+            NamespaceClient client, NamespaceOverview before, CreateNamespaceRequest request) {
+        Namespace created = client.calls().create(request);
+        err().println(
+                        "created namespace "
+                                + name
+                                + " on "
+                                + NamespaceText.nodes(created.getNodesList()));
+        if (before.getRevision() == 0) {
+            err().println("it is the first: from now on, no node can run 0.3.0 or older");
+        }
+        return created;
+    }
+
+    private void restore(
+            NamespaceClient client, NamespaceOverview before, CreateNamespaceRequest request)
+            throws IOException, InterruptedException {
+        Optional<Namespace> earlier =
+                before.getNamespacesList().stream()
+                        .map(NamespaceStatus::getEntry)
+                        .filter(each -> each.getName().equals(name))
+                        .findFirst();
+        if (earlier.filter(each -> each.getReady() || !each.hasRestore()).isPresent()) {
+            throw new IllegalStateException(
+                    "namespace "
+                            + name
+                            + " exists already; restore beside it under another name, or delete it first");
+        }
+        try (ScratchFolder scratch = source.newScratch()) {
+            BackupFile backup = source.read(endpoints(), before, scratch.path(), err());
+            CreateNamespaceRequest.Builder restoring =
+                    request.toBuilder().setExpectedBytes(backup.info().size());
+            Namespace.Builder wanted =
+                    restoring
+                            .getNamespaceBuilder()
+                            .setRestore(
+                                    NamespaceRestore.newBuilder()
+                                            .setSha256(
+                                                    ByteString.copyFrom(
+                                                            backup.hash().asByteBuffer()))
+                                            .setSize(Files.size(backup.path()))
+                                            .setSource(source.describe(backup.info())));
+            earlier.filter(
+                            each ->
+                                    each.getRestore()
+                                            .getSha256()
+                                            .equals(wanted.getRestore().getSha256()))
+                    .ifPresent(
+                            same -> {
+                                err().println(
+                                                "this continues the interrupted restore, with the options that it was given");
+                                wanted.setId(same.getId());
+                            });
+            new BackupUpload(
+                            client.calls(),
+                            create(client, before, restoring.build()),
+                            backup.path())
+                    .run(new ProgressLine(err(), "bytes sent"));
+        }
     }
 
     private List<String> pending(NamespaceOverview overview) {

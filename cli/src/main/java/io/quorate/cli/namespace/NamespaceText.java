@@ -33,7 +33,7 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
 
     private String state() {
         if (!entry().getReady()) {
-            return "starting";
+            return entry().hasRestore() ? "restoring" : "starting";
         }
         return status.getMoving() ? "moving" : "ready";
     }
@@ -51,6 +51,7 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
                 .put("historyVersions", entry().getHistoryVersions())
                 .put("historyBytes", entry().getHistoryBytes())
                 .put("created", Instant.ofEpochMilli(entry().getCreatedMillis()).toString())
+                .put("source", entry().hasRestore() ? entry().getRestore().getSource() : null)
                 .put("nodes", entry().getNodesList())
                 .put("leader", status.getLeader() == 0 ? null : status.getLeader())
                 .put("replicas", status.getReplicasList().stream().map(this::json).toList())
@@ -107,6 +108,9 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
                 entry().getSettingsCount() == 0
                         ? ""
                         : ", created with " + new TreeMap<>(entry().getSettingsMap()));
+        if (entry().hasRestore()) {
+            out.printf("source     %s%n", entry().getRestore().getSource());
+        }
         out.printf("size       %s%s%n", size(), entry().getQuotaBytes() == 0 ? ", no quota" : "");
         out.printf(
                 "history    %d versions, %s%n%n",

@@ -44,7 +44,7 @@ class RestorationTest {
 
         new Restoration(
                         node,
-                        ServerBackups.checked(BackupFile.open(file, done -> {})),
+                        ServerBackups.checked(BackupFile.open(file, done -> {}), warning -> {}),
                         staging -> {
                             throw new UncheckedIOException(new IOException("in use"));
                         })

@@ -245,7 +245,7 @@ class BackupCommandsTest {
         Path config = folder.resolve("quorate.toml");
         Files.writeString(config, newCluster(folder, "all", "raft"));
         Config read = new ConfigReader().read(config, Map.of(), List.of());
-        BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}));
+        BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}), warning -> {});
         List<Restoration> nodes = new ArrayList<>();
         List<Path> data = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -196,6 +197,7 @@ class LostQuorumTest {
             ServerBackups.salvage(
                     cluster.folder().recoveryBackup(),
                     List.of(cluster.config(1), cluster.config(2), cluster.config(3)),
+                    Optional.empty(),
                     warning -> {});
             new FolderMembers(cluster.folder()).rename(new ClusterId("second"), "raft");
             Cli up = cluster.run("up");

@@ -15,6 +15,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
+import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.HostedReplica;
@@ -162,6 +163,16 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 () -> {
                     settings.of(founding);
                     GroupFounding.store(group, founding, 0, node);
+                    return true;
+                });
+    }
+
+    /** Gives a group that {@link #found} has stored a state to begin with. */
+    void beginWith(int group, long position, JoinPoint.State state) {
+        changing(
+                group,
+                () -> {
+                    GroupRestore.write(group, position, state, settings, node);
                     return true;
                 });
     }

@@ -1,10 +1,16 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.Beginning;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.StagedBackup;
+import io.quorate.runtime.generation.FirstStorage;
+import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.RestoredGeneration;
+import java.io.IOException;
 
 /** Begins a new group of a node with the backup that waits for it in the node's folder. */
 final class GroupRestore {
@@ -50,6 +56,31 @@ final class GroupRestore {
                             settings.engines().needed(founding.engine()),
                             settings.of(founding),
                             Membership.initial(founding.members())));
+        }
+    }
+
+    /** Writes the first log records and the snapshot of a group that has never been open. */
+    static void write(
+            int group,
+            long position,
+            JoinPoint.State state,
+            GroupSettings settings,
+            SharedParts node) {
+        Founding founding = node.catalog().get(group).founding();
+        Beginning beginning =
+                settings.engines()
+                        .needed(founding.engine())
+                        .beginning(
+                                position,
+                                Membership.initial(founding.members()),
+                                settings.of(founding));
+        try (GroupStorage storage = new GroupStorage(group, node.storage(), node.catalog())) {
+            new FirstStorage(group, position, beginning).writeTo(storage, state);
+        } catch (IOException e) {
+            throw new ConsensusException(
+                    new ConsensusError.StorageFailed(
+                            "the first state of group " + group + " cannot be written: " + e),
+                    e);
         }
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.api.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
+import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.Incarnations;
@@ -188,6 +189,14 @@ public final class NestedNode implements AutoCloseable {
     /** Stores a new group whose only member is this node. Blocks. */
     public void found(int group, String engine, Map<String, String> settings) {
         node.found(group, engine, settings);
+    }
+
+    /**
+     * Gives a group that was just {@linkplain #found founded} its first state. Blocks. Unless this
+     * returns, the group must be {@linkplain #remove removed}, also after a crash.
+     */
+    public void beginWith(int group, long position, JoinPoint.State state) {
+        node.beginWith(group, position, state);
     }
 
     /**

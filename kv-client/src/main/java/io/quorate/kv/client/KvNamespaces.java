@@ -9,6 +9,7 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.PlanMovesRequest;
 import io.quorate.admin.v1.UpdateNamespaceRequest;
+import io.quorate.admin.v1.UploadBackupRequest;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.protocol.KvMethod;
@@ -42,6 +43,14 @@ public final class KvNamespaces {
      */
     public Namespace create(CreateNamespaceRequest request) {
         return change(KvMethod.CREATE_NAMESPACE, request);
+    }
+
+    /**
+     * Sends a part of the backup that a new namespace waits for, and returns how many bytes have
+     * arrived.
+     */
+    public long uploadBackup(UploadBackupRequest part) {
+        return change(KvMethod.UPLOAD_BACKUP, part).getReceived();
     }
 
     /** Changes the number of replicas, the quota or the ports of a namespace. */

@@ -29,6 +29,8 @@ import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipReply;
 import io.quorate.admin.v1.TransferLeadershipRequest;
 import io.quorate.admin.v1.UpdateNamespaceRequest;
+import io.quorate.admin.v1.UploadBackupReply;
+import io.quorate.admin.v1.UploadBackupRequest;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ClusterHealthRequest;
@@ -293,6 +295,12 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     KvRole.ADMIN,
                     MovePlan.getDefaultInstance(),
                     StartMovesReply.getDefaultInstance());
+    public static final KvMethod<UploadBackupRequest, UploadBackupReply> UPLOAD_BACKUP =
+            call(
+                    "UploadBackup",
+                    KvRole.ADMIN,
+                    UploadBackupRequest.getDefaultInstance(),
+                    UploadBackupReply.getDefaultInstance());
 
     private static final List<KvMethod<?, ?>> ALL =
             List.of(
@@ -330,7 +338,8 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     UPDATE_NAMESPACE,
                     DELETE_NAMESPACE,
                     PLAN_MOVES,
-                    START_MOVES);
+                    START_MOVES,
+                    UPLOAD_BACKUP);
 
     private final String name;
     private final KvRole needs;

@@ -1,78 +1,86 @@
 package io.quorate.server.namespace;
 
 import com.google.common.collect.Sets;
-import com.google.common.util.concurrent.MoreExecutors;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
+import io.quorate.kv.KvStore;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.placement.LocalReplicas;
+import io.quorate.server.backup.NodeBackups;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.catalog.OpenNamespaces;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.Container;
+import io.quorate.server.repair.DamagedStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The replicas of further namespaces on this node: their folders, and their containers while they
- * run. Thread-safe; all work on files runs in one sequence.
+ * run. Thread-safe; all work on a group's files runs in one sequence.
  */
 final class HostedReplicas implements LocalReplicas {
-
     private static final Logger LOG = LoggerFactory.getLogger(HostedReplicas.class);
 
     /** The owner of a folder that does not name one. */
     private static final long UNKNOWN = 0;
 
-    private record Running(String name, Container container, OpenReplica replica) {}
-
-    private interface FileWork {
-        void run() throws IOException;
-    }
+    private record Running(Namespace namespace, Container container, OpenReplica replica) {}
 
     private final NestedNode node;
     private final ReplicaContainers containers;
     private final NodeConfig config;
     private final Catalog catalog;
     private final OpenNamespaces open;
-    private final Executor sequence;
+    private final NodeBackups backups;
+    private final ReplicaTasks tasks;
+    private final ReplicaFailures failures;
+    private final UploadedBackups uploads;
 
     /** The ID of the namespace that each folder belongs to, by group. */
     private final Map<Integer, Long> folders = new ConcurrentHashMap<>();
 
-    private final Map<Integer, Running> running = new ConcurrentHashMap<>();
+    private final NavigableMap<Integer, Running> running = new ConcurrentSkipListMap<>();
 
-    /** Why replicas have stopped, until they run again or are deleted. */
-    private final Map<Integer, ConsensusError> failures = new ConcurrentHashMap<>();
+    /** The group whose store was scrubbed last. */
+    private volatile int scrubbed;
 
-    /** Guarded by this. */
-    private boolean isClosed;
-
-    HostedReplicas(NestedNode node, ReplicaContainers containers, OpenNamespaces open)
+    HostedReplicas(
+            NestedNode node, ReplicaContainers containers, OpenNamespaces open, NodeBackups backups)
             throws IOException {
         this.node = node;
         this.containers = containers;
         this.config = containers.config();
         this.catalog = containers.catalog();
         this.open = open;
-        this.sequence = MoreExecutors.newSequentialExecutor(containers.scheduler()::blocking);
+        this.backups = backups;
+        this.tasks = new ReplicaTasks(containers.scheduler()::blocking);
+        this.failures = new ReplicaFailures(node, config, containers.scheduler()::nanoTime);
+        this.uploads = new UploadedBackups(node, config);
         for (int group : ReplicaFolder.groups(config)) {
-            folders.put(group, ReplicaFolder.of(config, group).owner().orElse(UNKNOWN));
+            folders.put(
+                    group,
+                    ReplicaFolder.of(config, group)
+                            .owner()
+                            .map(ReplicaFolder.Owner::id)
+                            .orElse(UNKNOWN));
         }
     }
 
@@ -81,15 +89,15 @@ final class HostedReplicas implements LocalReplicas {
         if (running.containsKey(group)) {
             return Holding.OPEN;
         }
-        if (!node.stores(group)) {
-            return folders.containsKey(group) ? Holding.REMAINS : Holding.NOTHING;
+        if (node.stores(group)) {
+            return uploads.has(group) || failures.isBeyondRepair(group)
+                    ? Holding.REMAINS
+                    : Holding.CLOSED;
         }
-        return isBeyondRepair(failures.get(group)) ? Holding.REMAINS : Holding.CLOSED;
-    }
-
-    private static boolean isBeyondRepair(@Nullable ConsensusError failure) {
-        return failure instanceof ConsensusError.Corrupt
-                || failure instanceof ConsensusError.Diverged;
+        return folders.containsKey(group)
+                        || (uploads.has(group) && catalog.known().containsDeleted(group))
+                ? Holding.REMAINS
+                : Holding.NOTHING;
     }
 
     @Override
@@ -101,8 +109,13 @@ final class HostedReplicas implements LocalReplicas {
         return Optional.ofNullable(running.get(group)).map(Running::replica);
     }
 
-    Optional<ConsensusError> failure(int group) {
-        return Optional.ofNullable(failures.get(group));
+    /** Why a replica has stopped, until it runs again or is deleted. */
+    Optional<String> problem(int group) {
+        return failures.problem(group);
+    }
+
+    UploadedBackups uploads() {
+        return uploads;
     }
 
     /** The groups of which this node has anything. */
@@ -112,17 +125,28 @@ final class HostedReplicas implements LocalReplicas {
 
     @Override
     public CompletionStage<?> found(int group) {
-        return inSequence(
+        return tasks.run(
+                group,
                 () -> {
                     Namespace namespace = entry(group);
+
+                    if (namespace.hasRestore()) {
+                        uploads.found(namespace, tasks::requireOpen);
+                    } else {
+                        node.found(group, namespace.getEngine(), namespace.getSettingsMap());
+                    }
                     createFolder(namespace);
-                    node.found(group, namespace.getEngine(), namespace.getSettingsMap());
                 });
     }
 
     @Override
     public CompletionStage<?> reserve(int group) {
-        return inSequence(() -> createFolder(entry(group)));
+        return tasks.run(
+                group,
+                () -> {
+                    uploads.delete(group);
+                    createFolder(entry(group));
+                });
     }
 
     private void createFolder(Namespace namespace) throws IOException {
@@ -132,82 +156,119 @@ final class HostedReplicas implements LocalReplicas {
 
     @Override
     public CompletionStage<?> open(int group) {
-        return inSequence(
+        return tasks.run(
+                group,
                 () -> {
                     Namespace namespace = entry(group);
+                    failures.requireDue(group);
                     createFolder(namespace);
                     try {
                         start(namespace);
                     } catch (ConsensusException e) {
-                        onFailure(namespace.getName(), group, e.error());
+                        failures.add(namespace, e.error());
                         throw e;
                     }
                 });
     }
 
-    private void start(Namespace namespace) {
+    private void start(Namespace namespace) throws IOException {
         int group = namespace.getGroup();
-        Optional<ConsensusError.Diverged> diverged =
-                new DivergenceMark(ReplicaFolder.of(config, group).path()).read();
+        Path folder = ReplicaFolder.of(config, group).path();
+        Optional<ConsensusError.Diverged> diverged = new DivergenceMark(folder).read();
         if (diverged.isPresent()) {
             throw diverged.get().asException();
         }
         Container container = containers.create(namespace, node);
-        Running started =
-                new Running(namespace.getName(), container, container.start(OpenReplica.class));
+        Running started = new Running(namespace, container, container.start(OpenReplica.class));
         running.put(group, started);
         failures.remove(group);
-        open.add(namespace.getName(), container);
+        publish(started);
         LOG.info("node {} runs a replica of namespace {}", config.self(), namespace.getName());
         started.replica()
                 .shutdown()
                 .onFailure()
-                .thenAccept(
-                        stop ->
-                                inSequence(
-                                        () -> {
-                                            if (started.equals(running.get(group))) {
-                                                onFailure(namespace.getName(), group, stop.error());
-                                                stop(group);
-                                            }
-                                        }));
+                .thenAccept(stop -> tasks.run(group, () -> stopFor(started, stop.error())));
+        if (new DamagedStore(folder).delete()) {
+            LOG.warn(
+                    "node {} is repaired: the store of namespace {} was damaged, and is built again from the snapshot and the log",
+                    config.self(),
+                    namespace.getName());
+        }
     }
 
-    private void onFailure(String name, int group, ConsensusError why) {
-        if (!why.equals(failures.put(group, why))) {
-            LOG.error(
-                    "the replica of namespace {} at node {} has stopped: {}",
-                    name,
-                    config.self(),
-                    why.message());
+    /** A namespace that was deleted while it opened must not hide a new one of its name. */
+    private synchronized void publish(Running started) {
+        if (!catalog.known().containsDeleted(started.namespace().getGroup())) {
+            open.add(started.namespace().getName(), started.container());
+        }
+    }
+
+    private void stopFor(Running failed, ConsensusError why) {
+        int group = failed.namespace().getGroup();
+        if (failed.equals(running.get(group))) {
+            stop(group);
+            failures.add(failed.namespace(), why);
         }
     }
 
     private void stop(int group) {
         Running stopped = running.remove(group);
         if (stopped != null) {
-            open.remove(stopped.name(), stopped.container());
+            open.remove(stopped.namespace().getName(), stopped.container());
             stopped.container().close();
+        }
+    }
+
+    /** Checks the next part of the store of the next replica. */
+    CompletionStage<?> scrubNext() {
+        Map.Entry<Integer, Running> next =
+                Optional.ofNullable(running.higherEntry(scrubbed)).orElseGet(running::firstEntry);
+        if (next == null) {
+            return CompletableFuture.allOf();
+        }
+        scrubbed = next.getKey();
+        return tasks.run(next.getKey(), () -> scrub(next.getKey()));
+    }
+
+    private void scrub(int group) {
+        Running replica = running.get(group);
+        try {
+            if (replica != null) {
+                replica.container().part(KvStore.class).scrub();
+            }
+        } catch (ConsensusException e) {
+            stopFor(Objects.requireNonNull(replica), e.error());
+        } catch (UncheckedIOException e) {
+            LOG.warn("the scrub skips a file of a store: {}", e.getMessage());
         }
     }
 
     @Override
     public CompletionStage<?> delete(int group) {
-        return inSequence(
+        return tasks.run(
+                group,
                 () -> {
                     NamespaceCatalog known = catalog.known();
+                    boolean isDeleted = known.containsDeleted(group);
                     requireOwner(
                             group,
-                            known.containsDeleted(group)
-                                    ? known.getDeletedOrThrow(group)
-                                    : entry(group).getId());
-                    stop(group);
-                    node.remove(group);
-                    ReplicaFolder.of(config, group).delete();
-                    folders.remove(group);
-                    failures.remove(group);
+                            isDeleted ? known.getDeletedOrThrow(group) : entry(group).getId());
+                    discard(group);
+                    if (isDeleted) {
+                        ReplicaFolder.of(config, group).delete();
+                        uploads.delete(group);
+                    }
                     LOG.info("node {} has deleted its replica of group {}", config.self(), group);
                 });
+    }
+
+    private void discard(int group) throws IOException {
+        stop(group);
+        node.remove(group);
+        backups.removeSpool(group);
+        ReplicaFolder.of(config, group).discard();
+        folders.remove(group);
+        failures.remove(group);
     }
 
     /** The namespace of a group, if this node's files under that number belong to no other. */
@@ -226,28 +287,15 @@ final class HostedReplicas implements LocalReplicas {
         if (owner != UNKNOWN && owner != id) {
             throw new IllegalStateException(
                     ReplicaFolder.of(config, group).path()
-                            + " belongs to a namespace that the catalog does not have");
-        }
-    }
-
-    private CompletionStage<?> inSequence(FileWork work) {
-        return CompletableFuture.runAsync(() -> runUnlessClosed(work), sequence);
-    }
-
-    private synchronized void runUnlessClosed(FileWork work) {
-        if (isClosed) {
-            throw new ConsensusError.Closed().asException();
-        }
-        try {
-            work.run();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e.toString(), e);
+                            + " belongs to a namespace that the catalog does not have; stop the node, and move "
+                            + ReplicaFolder.parentOf(config)
+                            + " away");
         }
     }
 
     /** Stops all replicas. Blocks. */
-    synchronized void close() {
-        isClosed = true;
+    void close() {
+        tasks.close();
         List.copyOf(running.keySet()).forEach(this::stop);
     }
 }

@@ -20,8 +20,6 @@ import java.util.TreeMap;
 /** Derives the configuration of the node that hosts further namespaces from that of the server. */
 final class NestedPlan {
 
-    private static final String LOG_FOLDER = "log";
-
     private NestedPlan() {}
 
     static ReplicaRuntime.NodePlan of(NodeConfig config, HistoryGate transport) {
@@ -32,7 +30,7 @@ final class NestedPlan {
                 config.cluster(),
                 self,
                 List.of(self),
-                config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER).resolve(LOG_FOLDER),
+                ReplicaFolder.logOf(config),
                 Settings.of(
                         wal,
                         config.storage().equals(wal.name())

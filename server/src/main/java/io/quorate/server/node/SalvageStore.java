@@ -10,6 +10,7 @@ import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
+import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.SalvageTarget;
@@ -25,18 +26,20 @@ final class SalvageStore implements SalvageTarget, AutoCloseable {
     private final KvStoreProvider stores;
     private final KvStoreContext context;
     private final Path folder;
+    private final KeptWindow window;
     private KvStore store;
     private VersionedStore state;
 
     /**
      * @param folder holds the store that {@code context} names, and nothing else
      */
-    SalvageStore(KvStoreProvider stores, KvStoreContext context, Path folder) {
+    SalvageStore(KvStoreProvider stores, KvStoreContext context, Path folder, KeptWindow window) {
+        this.window = window;
         this.stores = stores;
         this.context = context;
         this.folder = folder;
         this.store = stores.open(context);
-        this.state = new VersionedStore(store);
+        this.state = new VersionedStore(store, window);
     }
 
     /** The Unix time of a state's last command; empty if it has had none. */
@@ -55,7 +58,7 @@ final class SalvageStore implements SalvageTarget, AutoCloseable {
                 MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
             }
             store = stores.open(context);
-            state = new VersionedStore(store);
+            state = new VersionedStore(store, window);
         }
         return new KvStateMachine(state);
     }

@@ -9,6 +9,7 @@ import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
+import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.SalvageReplay;
@@ -88,7 +89,7 @@ public record SalvagedState(
                     openLog(logs, config, configs.size() == 1, warnings);
                 }
             }
-            return build(configs, logs, point, scratch, warnings);
+            return of(configs, logs, KeptWindow.DEFAULT, point, scratch, warnings);
         }
     }
 
@@ -137,9 +138,16 @@ public record SalvagedState(
         }
     }
 
-    private static SalvagedState build(
+    /**
+     * Builds the state of any namespace from logs that the caller has opened.
+     *
+     * @param configs their data directories are those of the namespace's stores
+     * @param window that of the namespace
+     */
+    public static SalvagedState of(
             List<NodeConfig> configs,
             SurvivingLogs logs,
+            KeptWindow window,
             RestorePoint typed,
             Path scratch,
             Consumer<String> warnings)
@@ -149,7 +157,7 @@ public record SalvagedState(
         List<Store> found =
                 configs.stream()
                         .filter(config -> !logs.isLeftOut(config.self(), survivors))
-                        .flatMap(config -> inspect(config, warnings).stream())
+                        .flatMap(config -> inspect(config, window, warnings).stream())
                         .toList();
         RestorePoint point = inPositions(typed, found);
         Path file = scratch.resolve("state");
@@ -171,7 +179,8 @@ public record SalvagedState(
                 new SalvageStore(
                         stores(first),
                         storeContext(first, scratch),
-                        scratch.resolve(NodeConfig.STORE_FOLDER))) {
+                        scratch.resolve(NodeConfig.STORE_FOLDER),
+                        window)) {
             SalvageReplay.Reached reached =
                     new SalvageReplay(survivors, state, usable, applied, warnings).upTo(point);
             return new SalvagedState(
@@ -193,7 +202,8 @@ public record SalvagedState(
             NodeConfig config, long position, long versionOffset, OptionalLong timeMillis) {}
 
     /** Empty if the node has no usable store. */
-    private static Optional<Store> inspect(NodeConfig config, Consumer<String> warnings) {
+    private static Optional<Store> inspect(
+            NodeConfig config, KeptWindow window, Consumer<String> warnings) {
         if (new DivergenceMark(config.dataDirectory()).read().isPresent()) {
             warnings.accept(leftOut(config) + "it has diverged");
             return Optional.empty();
@@ -202,7 +212,7 @@ public record SalvagedState(
             if (store == null) {
                 return Optional.empty();
             }
-            VersionedStore state = new VersionedStore(store);
+            VersionedStore state = new VersionedStore(store, window);
             long position = state.appliedPosition();
             return Optional.of(
                     new Store(

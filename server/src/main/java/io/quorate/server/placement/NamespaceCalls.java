@@ -45,6 +45,7 @@ public final class NamespaceCalls {
 
     private final Catalog catalog;
     private final Overviews overviews;
+    private final BackupUploads uploads;
     private final KvGroup group;
     private final VersionedStore store;
     private final Scheduler scheduler;
@@ -53,11 +54,13 @@ public final class NamespaceCalls {
     NamespaceCalls(
             Catalog catalog,
             Overviews overviews,
+            BackupUploads uploads,
             KvGroup group,
             VersionedStore store,
             Scheduler scheduler) {
         this.catalog = catalog;
         this.overviews = overviews;
+        this.uploads = uploads;
         this.group = group;
         this.store = store;
         this.scheduler = scheduler;
@@ -71,6 +74,7 @@ public final class NamespaceCalls {
         table.onCall(KvMethod.DELETE_NAMESPACE, this::delete);
         table.onCall(KvMethod.PLAN_MOVES, this::plan);
         table.onCall(KvMethod.START_MOVES, this::start);
+        table.onCall(KvMethod.UPLOAD_BACKUP, uploads::upload);
     }
 
     /** Fills the table of a further namespace, whose administrators must not learn of others. */
@@ -82,7 +86,8 @@ public final class NamespaceCalls {
                         KvMethod.UPDATE_NAMESPACE,
                         KvMethod.DELETE_NAMESPACE,
                         KvMethod.PLAN_MOVES,
-                        KvMethod.START_MOVES)) {
+                        KvMethod.START_MOVES,
+                        KvMethod.UPLOAD_BACKUP)) {
             table.onCall(
                     method,
                     request -> {

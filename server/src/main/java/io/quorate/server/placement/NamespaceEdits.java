@@ -33,6 +33,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
     public void create(
             NamespaceCatalog.Builder catalog, CreateNamespaceRequest request, long nowMillis) {
         Namespace wanted = withDefaults(request.getNamespace());
+        dropInterruptedRestore(catalog, wanted);
         if (isCreated(catalog, wanted)) {
             return;
         }
@@ -56,6 +57,24 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
                         .setFounder(placed.get(numbered.getGroup() % placed.size()))
                         .setPhase(Namespace.Phase.FOUNDING)
                         .setCreatedMillis(nowMillis));
+    }
+
+    /** A restore takes the place of one that still waits for its backup, and so has no data. */
+    private void dropInterruptedRestore(NamespaceCatalog.Builder catalog, Namespace wanted) {
+        for (Namespace other : List.copyOf(catalog.getNamespacesList())) {
+            if (wanted.hasRestore()
+                    && other.hasRestore()
+                    && other.getPhase() == Namespace.Phase.FOUNDING
+                    && other.getName().equals(wanted.getName())
+                    && other.getId() != wanted.getId()) {
+                delete(
+                        catalog,
+                        DeleteNamespaceRequest.newBuilder()
+                                .setName(other.getName())
+                                .setId(other.getId())
+                                .build());
+            }
+        }
     }
 
     private static Namespace withDefaults(Namespace given) {

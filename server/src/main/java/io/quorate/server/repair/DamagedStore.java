@@ -11,18 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The folder of a damaged store. It is kept until the node has started with a new store. */
-final class DamagedStore {
+public final class DamagedStore {
 
     private final Path store;
     private final Path aside;
 
-    DamagedStore(Path dataDirectory) {
+    public DamagedStore(Path dataDirectory) {
         this.store = dataDirectory.resolve(NodeConfig.STORE_FOLDER);
         this.aside = dataDirectory.resolve(NodeConfig.STORE_FOLDER + "-damaged");
     }
 
     /** Moves the store's folder aside atomically, to make way for a new store. */
-    void setAside() {
+    public void setAside() {
         try {
             if (Files.isSymbolicLink(store)) {
                 throw new IOException("it is a link, and a new store would be on another disk");
@@ -44,7 +44,7 @@ final class DamagedStore {
     }
 
     /** Deletes the store that was set aside, and returns whether there was one. */
-    boolean delete() throws IOException {
+    public boolean delete() throws IOException {
         if (!Files.exists(aside)) {
             return false;
         }

@@ -1,19 +1,14 @@
 package io.quorate.server.repair;
 
 import io.quorate.api.ConsensusException;
-import io.quorate.api.Providers;
-import io.quorate.api.Settings;
-import io.quorate.api.StorageProvider;
 import io.quorate.kv.KvStore;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.Part;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.Standalone;
 import io.quorate.server.lifecycle.StopSignal;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.io.UncheckedIOException;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,34 +23,26 @@ final class StandaloneScrub implements NodeService {
 
     private static final Logger LOG = LoggerFactory.getLogger(StandaloneScrub.class);
 
-    /** The name of the setting for the pace of the scrub, in the storages that have it. */
-    private static final String SCRUB_SHARE = "scrub_share";
-
-    private static final long PAUSE_MILLIS_MIN = 2_000;
-    private static final long PAUSE_MILLIS_MAX = 300_000;
-
     private final NodeConfig config;
     private final KvStore store;
     private final Scheduler scheduler;
     private final StopSignal stop;
-    private final double share;
+    private final ScrubPace pace;
 
     StandaloneScrub(NodeConfig config, KvStore store, Scheduler scheduler, StopSignal stop) {
         this.config = config;
         this.store = store;
         this.scheduler = scheduler;
         this.stop = stop;
-        StorageProvider provider = Providers.storages().named(config.storage());
-        Settings settings = Settings.of(provider, config.settingsOf(Part.STORAGE));
-        this.share = settings.keys().contains(SCRUB_SHARE) ? settings.fraction(SCRUB_SHARE) : 0;
+        this.pace = ScrubPace.of(config);
     }
 
     @Override
     public void start() {
         new StoreFolder(config.dataDirectory()).mark();
-        if (share > 0) {
+        if (pace.isOn()) {
             store.verify();
-            stepAfter(PAUSE_MILLIS_MIN);
+            stepAfter(ScrubPace.PAUSE_MILLIS_MIN);
         }
     }
 
@@ -73,7 +60,6 @@ final class StandaloneScrub implements NodeService {
         } catch (UncheckedIOException e) {
             LOG.warn("the scrub skips a file of the store: {}", e.getMessage());
         }
-        long pause = TimeUnit.NANOSECONDS.toMillis((long) ((scheduler.nanoTime() - begun) / share));
-        stepAfter(Math.max(PAUSE_MILLIS_MIN, Math.min(PAUSE_MILLIS_MAX, pause)));
+        stepAfter(pace.pauseMillis(scheduler.nanoTime() - begun));
     }
 }

@@ -85,6 +85,7 @@ class AccessTableTest {
                     Map.entry("DeleteNamespace", KvRole.ADMIN),
                     Map.entry("PlanMoves", KvRole.ADMIN),
                     Map.entry("StartMoves", KvRole.ADMIN),
+                    Map.entry("UploadBackup", KvRole.ADMIN),
                     Map.entry("Login", KvRole.MONITOR));
 
     /** Answers every call, and counts them. */

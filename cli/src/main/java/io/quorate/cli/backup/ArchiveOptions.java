@@ -1,9 +1,7 @@
-package io.quorate.cli.cluster;
+package io.quorate.cli.backup;
 
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.Identities;
-import io.quorate.cli.backup.BackupStore;
-import io.quorate.cli.backup.OpenArchive;
 import io.quorate.cli.command.UsageException;
 import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.Config;
@@ -20,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options with which a command finds and decrypts scheduled backups. */
-final class ArchiveOptions {
-    static final String IDENTITY = "--identity";
-    static final String OF = "--of";
-    static final String S3 = "--s3";
-    static final String STORE_DESCRIPTION =
+public final class ArchiveOptions {
+    public static final String IDENTITY = "--identity";
+    public static final String OF = "--of";
+    public static final String S3 = "--s3";
+    public static final String STORE_DESCRIPTION =
             "The folder or URL of scheduled backups (default: that in --config).";
 
     @Option(
@@ -57,7 +55,7 @@ final class ArchiveOptions {
     /**
      * @param location null for that in the config
      */
-    BackupStore store(@Nullable String location, Optional<Config> config) {
+    public BackupStore store(@Nullable String location, Optional<Config> config) {
         Map<String, String> values = config.map(Config::values).orElse(Map.of());
         Map<String, String> settings = new HashMap<>(BackupConfig.given(values));
         s3.forEach(
@@ -73,19 +71,19 @@ final class ArchiveOptions {
                 settings);
     }
 
-    String of() {
+    public String of() {
         return of;
     }
 
-    boolean hasIdentity() {
+    public boolean hasIdentity() {
         return !identities.isEmpty();
     }
 
-    @Nullable Path scratch() {
+    public @Nullable Path scratch() {
         return scratch;
     }
 
-    OpenArchive open(Archive archive, PrintWriter err) throws IOException {
+    public OpenArchive open(Archive archive, PrintWriter err) throws IOException {
         if (identities.isEmpty()) {
             throw new UsageException(
                     "the backups are encrypted: name the file with their secret key by "

@@ -1,4 +1,4 @@
-package io.quorate.cli.cluster;
+package io.quorate.cli.backup;
 
 import io.quorate.runtime.backup.RestorePoint;
 import java.time.ZoneId;
@@ -6,7 +6,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads the value of {@code --at}. A time without an offset is one of this machine's zone. */
-final class RestorePointConverter implements ITypeConverter<RestorePoint> {
+public final class RestorePointConverter implements ITypeConverter<RestorePoint> {
 
     @Override
     public RestorePoint convert(String text) {

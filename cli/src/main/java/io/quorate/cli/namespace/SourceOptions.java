@@ -1,0 +1,195 @@
+package io.quorate.cli.namespace;
+
+import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceOverview;
+import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.backup.archive.Archive;
+import io.quorate.cli.backup.ArchiveOptions;
+import io.quorate.cli.backup.BackupInput;
+import io.quorate.cli.backup.BackupStore;
+import io.quorate.cli.backup.LiveBackup;
+import io.quorate.cli.backup.OpenArchive;
+import io.quorate.cli.backup.RestorePointConverter;
+import io.quorate.cli.backup.ScratchFolder;
+import io.quorate.cli.backup.ServerBackups;
+import io.quorate.cli.command.ConfigFiles;
+import io.quorate.cli.command.Endpoints;
+import io.quorate.cli.command.GivenOptions;
+import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Warning;
+import io.quorate.cli.local.ClusterFolder;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
+import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.runtime.backup.StagedFile;
+import io.quorate.server.backup.NamespaceArchive;
+import io.quorate.server.config.Config;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that name the state with which a new namespace begins. */
+final class SourceOptions {
+    private static final String FROM = "--from";
+    private static final String FROM_FILE = "--from-file";
+    private static final String AT = "--at";
+    private static final String BACKUPS = "--backups";
+    private static final String CONFIG = "--config";
+
+    @Option(
+            names = FROM,
+            paramLabel = "NAME",
+            description =
+                    "Begins with the state of this namespace, which may be default: as it is now, or --at a point.")
+    private @Nullable String from;
+
+    @Option(
+            names = AT,
+            paramLabel = "POINT",
+            converter = RestorePointConverter.class,
+            description =
+                    "A state in the scheduled backups: a time, such as 2027-01-31T14:05:09Z, a position, or 'latest'.")
+    private @Nullable RestorePoint point;
+
+    @Option(
+            names = FROM_FILE,
+            paramLabel = "FILE",
+            description = "Begins with the state in a backup file; - is standard input.")
+    private @Nullable String file;
+
+    @Option(names = BACKUPS, paramLabel = "STORE", description = ArchiveOptions.STORE_DESCRIPTION)
+    private @Nullable String location;
+
+    @Option(
+            names = CONFIG,
+            paramLabel = "FILE",
+            description =
+                    "A config, whose table [backup] says where the backups are (default: that of 'quorate up').")
+    private @Nullable Path configFile;
+
+    @Mixin private ArchiveOptions archive = new ArchiveOptions();
+
+    /** Refuses options that contradict each other, or would have no effect. */
+    void validate(GivenOptions given) {
+        if (file != null) {
+            given.refuse("does not go with " + FROM_FILE, FROM, AT);
+        }
+        if (from == null) {
+            given.refuse("needs " + FROM, AT);
+        }
+        if (point == null) {
+            given.refuse(
+                    "is for scheduled backups, and needs " + AT,
+                    BACKUPS,
+                    CONFIG,
+                    ArchiveOptions.IDENTITY,
+                    ArchiveOptions.OF,
+                    ArchiveOptions.S3);
+        }
+    }
+
+    boolean isGiven() {
+        return from != null || file != null;
+    }
+
+    ScratchFolder newScratch() throws IOException {
+        return new ScratchFolder(archive.scratch());
+    }
+
+    /** Names the source, without a path of this machine. */
+    String describe(BackupInfo info) {
+        return "%s of cluster %s as of position %s"
+                .formatted(
+                        from == null ? "a backup" : "namespace " + from,
+                        info.cluster(),
+                        info.position());
+    }
+
+    /** The verified backup, which may be a file in {@code scratch}. */
+    BackupFile read(Endpoints endpoints, NamespaceOverview cluster, Path scratch, PrintWriter err)
+            throws IOException {
+        Path built = scratch.resolve("source.backup");
+        if (file == null) {
+            Optional<Namespace> running =
+                    cluster.getNamespacesList().stream()
+                            .map(NamespaceStatus::getEntry)
+                            .filter(each -> each.getName().equals(from))
+                            .findFirst();
+            if (point != null) {
+                rebuild(point, running, config(endpoints, err), built, err);
+            } else if (running.isPresent() || further().isEmpty()) {
+                new LiveBackup(endpoints, further(), false, err, err).saveIn(built);
+            } else {
+                throw new UsageException(
+                        "there is no namespace "
+                                + from
+                                + "; to restore a deleted one from its scheduled backups, add --at latest");
+            }
+        }
+        return ServerBackups.checked(
+                BackupInput.open(file == null ? built.toString() : file, scratch, err),
+                onlyForClusters -> {});
+    }
+
+    private Optional<String> further() {
+        return Optional.ofNullable(from).filter(name -> !name.equals(NamespaceRouter.DEFAULT));
+    }
+
+    private Optional<Config> config(Endpoints endpoints, PrintWriter err) {
+        return Optional.ofNullable(configFile)
+                .or(
+                        () ->
+                                endpoints
+                                        .target()
+                                        .ownFolder()
+                                        .filter(ClusterFolder::hasConfig)
+                                        .map(ClusterFolder::config))
+                .map(path -> ConfigFiles.read(path, System.getenv(), List.of(), err));
+    }
+
+    private void rebuild(
+            RestorePoint at,
+            Optional<Namespace> running,
+            Optional<Config> config,
+            Path target,
+            PrintWriter err)
+            throws IOException {
+        try (BackupStore store = archive.store(location, config);
+                StagedFile staged = new StagedFile(target);
+                OpenArchive open = archive.open(archiveIn(store, running, err), err)) {
+            open.save(at, staged);
+        }
+    }
+
+    /** Of several namespaces with the name, the running one is meant. */
+    private Archive archiveIn(BackupStore store, Optional<Namespace> running, PrintWriter err)
+            throws IOException {
+        List<Archive> named = store.archives(archive.of(), OptionalInt.empty(), further());
+        List<Archive> own =
+                named.stream()
+                        .filter(
+                                each ->
+                                        NamespaceArchive.of(each.id())
+                                                .map(NamespaceArchive::id)
+                                                .equals(running.map(Namespace::getId)))
+                        .toList();
+        if (named.size() == 1 || own.size() != 1) {
+            return store.archive(archive.of(), OptionalInt.empty(), further());
+        }
+        Warning.print(
+                err,
+                "this reads the backups of the running namespace "
+                        + from
+                        + "; for an earlier one of that name, see 'quorate cluster backup list --namespace "
+                        + from
+                        + "', and add --of");
+        return own.get(0);
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorate.server.namespace;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.runtime.backup.SurvivingLogs;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.node.StoppedReplica;
+import io.quorate.runtime.storage.WalFolder;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.node.SalvagedState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+
+/**
+ * Reads further namespaces in the files of stopped nodes. It needs no catalog, and changes no file.
+ *
+ * @param nodes the configs of the nodes
+ */
+public record NamespaceSalvage(List<NodeConfig> nodes) {
+    private record Found(int group, ReplicaFolder.Owner owner) {}
+
+    /** The namespaces of which any of the nodes has a folder. */
+    public Set<String> names() throws IOException {
+        return newestByName().keySet();
+    }
+
+    /**
+     * A node that was down may still have a deleted namespace of the same name, whose group is
+     * lower.
+     */
+    private Map<String, Found> newestByName() throws IOException {
+        Map<String, Found> found = new TreeMap<>();
+        for (NodeConfig node : nodes) {
+            for (int group : ReplicaFolder.groups(node)) {
+                ReplicaFolder.of(node, group)
+                        .owner()
+                        .ifPresent(
+                                owner ->
+                                        found.merge(
+                                                owner.name(),
+                                                new Found(group, owner),
+                                                BinaryOperator.maxBy(
+                                                        Comparator.comparingInt(Found::group))));
+            }
+        }
+        return found;
+    }
+
+    /** As {@link SalvagedState#of(List, RestorePoint, Path, Consumer)}, for a further namespace. */
+    public SalvagedState stateOf(
+            String name, RestorePoint point, Path scratch, Consumer<String> warnings)
+            throws IOException {
+        Found namespace = newestByName().get(name);
+        if (namespace == null) {
+            throw new IllegalStateException(
+                    "these nodes have no files of namespace "
+                            + name
+                            + "; they have those of "
+                            + names());
+        }
+        List<NodeConfig> replicas = new ArrayList<>();
+        List<StoppedReplica> opened = new ArrayList<>();
+        try (SurvivingLogs logs =
+                new SurvivingLogs(
+                        namespace.group(), Engines.onClassPath(engine -> Map.of()), warnings)) {
+            for (NodeConfig node : nodes) {
+                ReplicaFolder folder = ReplicaFolder.of(node, namespace.group());
+                if (folder.owner().filter(owner -> !owner.equals(namespace.owner())).isPresent()) {
+                    throw apart(node, name);
+                }
+                Optional<StoppedReplica> log = openLog(node, namespace.group(), warnings);
+                if (log.isPresent()) {
+                    logs.add(node.self(), log.get().stored());
+                    if (opened.stream().anyMatch(log.get()::isApartFrom)) {
+                        throw apart(node, name);
+                    }
+                    opened.add(log.get());
+                }
+                replicas.add(node.forNamespace(folder.path(), node.engine()));
+            }
+            return SalvagedState.of(
+                    replicas, logs, namespace.owner().window(), point, scratch, warnings);
+        }
+    }
+
+    private static Optional<StoppedReplica> openLog(
+            NodeConfig node, int group, Consumer<String> warnings) throws IOException {
+        Path folder = ReplicaFolder.logOf(node);
+        try {
+            return WalFolder.hasStorage(folder)
+                    ? StoppedReplica.open(WalFolder.contextOf(folder), group)
+                    : Optional.empty();
+        } catch (ConsensusException e) {
+            if (!(e.error() instanceof ConsensusError.Corrupt)) {
+                throw e;
+            }
+            warnings.accept("the log of node " + node.self() + " is left out: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static IllegalStateException apart(NodeConfig node, String name) {
+        return new IllegalStateException(
+                "node %s holds another history of namespace %s than the others; name the nodes with the right data by --node"
+                        .formatted(node.self(), name));
+    }
+}
