@@ -10,7 +10,10 @@ import io.quorate.api.StorageContext;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.storage.SharedStorage;
+import io.quorate.runtime.storage.WalFolder;
 import io.quorate.runtime.storage.WalStorageProvider;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -50,6 +53,13 @@ public final class StoppedReplica implements Storage {
             return Optional.empty();
         }
         return Optional.of(new StoppedReplica(storage, replica));
+    }
+
+    /** As {@link #open}, for the storage in a folder; empty also if the folder has none. */
+    public static Optional<StoppedReplica> in(Path folder, int group) throws IOException {
+        return WalFolder.hasStorage(folder)
+                ? open(WalFolder.contextOf(folder), group)
+                : Optional.empty();
     }
 
     public StoredGroup stored() {

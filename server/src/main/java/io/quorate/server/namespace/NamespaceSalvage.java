@@ -6,7 +6,6 @@ import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.SurvivingLogs;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.node.StoppedReplica;
-import io.quorate.runtime.storage.WalFolder;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.node.SalvagedState;
 import java.io.IOException;
@@ -95,11 +94,9 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
 
     private static Optional<StoppedReplica> openLog(
             NodeConfig node, int group, Consumer<String> warnings) throws IOException {
-        Path folder = ReplicaFolder.logOf(node);
+
         try {
-            return WalFolder.hasStorage(folder)
-                    ? StoppedReplica.open(WalFolder.contextOf(folder), group)
-                    : Optional.empty();
+            return StoppedReplica.in(ReplicaFolder.logOf(node), group);
         } catch (ConsensusException e) {
             if (!(e.error() instanceof ConsensusError.Corrupt)) {
                 throw e;

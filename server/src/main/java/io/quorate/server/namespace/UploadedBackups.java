@@ -9,7 +9,6 @@ import io.quorate.kv.state.RestoredState;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.node.NestedNode;
-import io.quorate.runtime.storage.FreeSpace;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.placement.BackupUploads;
 import java.io.IOException;
@@ -78,7 +77,7 @@ final class UploadedBackups {
 
     /** The file is copied into a snapshot, and that into the store. */
     private void requireSpace(long size, long received) {
-        if (FreeSpace.spareBytes(ReplicaFolder.parentOf(config)) - size < size - received) {
+        if (node.storage().spareBytes() - size < size - received) {
             throw new IllegalArgumentException(
                     "node "
                             + config.self()
