@@ -169,12 +169,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     /** Gives a group that {@link #found} has stored a state to begin with. */
     void beginWith(int group, long position, JoinPoint.State state) {
-        changing(
-                group,
-                () -> {
-                    GroupRestore.write(group, position, state, settings, node);
-                    return true;
-                });
+        changing(group, () -> GroupRestore.write(group, position, state, settings, node));
     }
 
     /** Builds a group without sessions, which {@link #startPrepared} starts. */

@@ -60,7 +60,7 @@ final class GroupRestore {
     }
 
     /** Writes the first log records and the snapshot of a group that has never been open. */
-    static void write(
+    static FirstStorage write(
             int group,
             long position,
             JoinPoint.State state,
@@ -74,8 +74,10 @@ final class GroupRestore {
                                 position,
                                 Membership.initial(founding.members()),
                                 settings.of(founding));
+        FirstStorage first = new FirstStorage(group, position, beginning);
         try (GroupStorage storage = new GroupStorage(group, node.storage(), node.catalog())) {
-            new FirstStorage(group, position, beginning).writeTo(storage, state);
+            first.writeTo(storage, state);
+            return first;
         } catch (IOException e) {
             throw new ConsensusException(
                     new ConsensusError.StorageFailed(

@@ -19,7 +19,6 @@ import io.quorate.runtime.backup.LinkedSnapshot;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.support.StateFiles;
-import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
@@ -34,6 +33,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduled backups of one namespace at a node. Without any in the config, it does nothing. */
@@ -54,8 +54,8 @@ public final class NodeBackups implements AutoCloseable {
 
     private final Optional<BackupScheduler> scheduler;
 
-    /** Empty for {@code default}. */
-    private final Optional<NamespaceHome> namespace;
+    /** Its entry in the catalog; empty for {@code default}. */
+    private final Optional<Supplier<Namespace>> namespace;
 
     private volatile @Nullable ScheduledBackup backup;
     private volatile @Nullable StateMachine recorded;
@@ -78,7 +78,7 @@ public final class NodeBackups implements AutoCloseable {
             Optional<BackupScheduler> scheduler,
             VersionedStore store,
             BeanProvider<Clocks> clocks,
-            Optional<NamespaceHome> namespace) {
+            Optional<Supplier<Namespace>> namespace) {
         this.config = config;
         this.store = store;
         this.clocks = clocks;
@@ -90,9 +90,9 @@ public final class NodeBackups implements AutoCloseable {
      * The backups of a further namespace, which share the threads and the spool's space of these.
      */
     public NodeBackups forNamespace(
-            NamespaceHome home, VersionedStore itsStore, BeanProvider<Clocks> itsClocks) {
+            Supplier<Namespace> entry, VersionedStore itsStore, BeanProvider<Clocks> itsClocks) {
         NodeBackups added =
-                new NodeBackups(config, scheduler, itsStore, itsClocks, Optional.of(home));
+                new NodeBackups(config, scheduler, itsStore, itsClocks, Optional.of(entry));
         further.add(added);
         added.parts.add(() -> further.remove(added));
         return added;
@@ -136,7 +136,7 @@ public final class NodeBackups implements AutoCloseable {
      */
     public StateMachine record(StateMachine machine, UUID incarnation) {
         String owner =
-                namespace.map(home -> "-" + Long.toHexString(home.created().getId())).orElse("");
+                namespace.map(entry -> "-" + Long.toHexString(entry.get().getId())).orElse("");
         return scheduler.isEmpty() ? machine : record(machine, incarnation + owner);
     }
 
@@ -156,7 +156,7 @@ public final class NodeBackups implements AutoCloseable {
     }
 
     private StateMachine record(StateMachine machine, String id) {
-        int group = namespace.map(home -> home.created().getGroup()).orElse(0);
+        int group = namespace.map(entry -> entry.get().getGroup()).orElse(0);
         ScheduledBackup added =
                 parts.add(
                         scheduler
@@ -225,7 +225,7 @@ public final class NodeBackups implements AutoCloseable {
                     gate.isPresent() ? gate.get().status().id() : Optional.of(storage);
             return namespace.isEmpty()
                     ? cluster
-                    : cluster.flatMap(id -> archiveOf(id, namespace.get().entry()));
+                    : cluster.flatMap(id -> archiveOf(id, namespace.get().get()));
         }
 
         /** Until a namespace is ready, its founder may begin it again with other commands. */
