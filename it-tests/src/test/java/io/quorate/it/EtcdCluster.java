@@ -100,7 +100,15 @@ final class EtcdCluster implements AutoCloseable {
     }
 
     EtcdClient client(int index, Optional<KvTls> tls) {
-        EtcdClient client = new EtcdClient(address(index), tls);
+        return client(address(index), tls);
+    }
+
+    EtcdClient client(String address) {
+        return client(address, Optional.empty());
+    }
+
+    private EtcdClient client(String address, Optional<KvTls> tls) {
+        EtcdClient client = new EtcdClient(address, tls);
         clients.add(client);
         return client;
     }
