@@ -15,6 +15,7 @@ import io.quorate.kv.etcd.v3.AuthenticateRequest;
 import io.quorate.kv.etcd.v3.AuthenticateResponse;
 import io.quorate.kv.etcd.v3.MemberListRequest;
 import io.quorate.kv.etcd.v3.MemberListResponse;
+import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.etcd.v3.WatchResponse;
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
@@ -47,12 +48,13 @@ class EtcdNamespacesTest {
                     List.of(watch(local, 1), watch(relayed, 1));
 
             EtcdClient shared = cluster.client(other - 1);
-            String token = logIn(shared, "shop.default");
-            long first = shared.with("token", token).put("k", "1");
-            assertThat(watches).allSatisfy(watch -> assertThat(revisionOf(watch)).isEqualTo(first));
-            assertThat(shared.from("k").getCount()).isZero();
-            assertThat(relayed.from("k").getHeader().getClusterId())
-                    .isNotEqualTo(shared.from("k").getHeader().getClusterId());
+            String token = retry(() -> logIn(shared, "shop.default"));
+            long first = retry(() -> shared.with("token", token).put("k", "1"));
+            watches.forEach(watch -> await(() -> revisionOf(watch) == first));
+            RangeResponse ofDefault = retry(() -> shared.from("k"));
+            assertThat(ofDefault.getCount()).isZero();
+            assertThat(retry(() -> relayed.from("k")).getHeader().getClusterId())
+                    .isNotEqualTo(ofDefault.getHeader().getClusterId());
             assertThatThrownBy(() -> logIn(shared, "shpo.default"))
                     .hasMessageContaining("invalid user ID or password");
             assertThat(
@@ -89,7 +91,7 @@ class EtcdNamespacesTest {
                                             .hasMessageStartingWith("UNAVAILABLE"));
             EtcdClient.Replies<WatchResponse> resumed = watch(local, first + 1);
             retry(() -> relayed.put("k", "2"));
-            assertThat(revisionOf(resumed)).isEqualTo(first + 1);
+            assertThat(resumed.next().getEvents(0).getKv().getModRevision()).isEqualTo(first + 1);
         }
     }
 
@@ -131,7 +133,7 @@ class EtcdNamespacesTest {
     }
 
     private static long revisionOf(EtcdClient.Replies<WatchResponse> watch) {
-        return watch.next().getEvents(0).getKv().getModRevision();
+        return watch.next().getHeader().getRevision();
     }
 
     /** Repeats a call while it gets UNAVAILABLE, as etcd's clients do. */

@@ -12,7 +12,6 @@ import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.namespace.NamespaceFrontEnd;
-import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.protocol.namespace.SharedFrontEnd;
 import java.util.List;
 import java.util.Optional;
@@ -43,8 +42,7 @@ final class EtcdFrontEnd extends StoreFrontEnd implements SharedFrontEnd {
         this.spool = Spool.in(node::scratchFolder, settings.spoolBytesMax());
         this.services =
                 new EtcdServices(node, store, spool, settings.version(), context.tls().isPresent());
-        this.namespaces =
-                new Namespaces(services, context.budget(), spool, NamespaceRouter.of(node));
+        this.namespaces = new Namespaces(services, context.budget(), spool, node);
         this.server = GrpcFrontEnd.serve(context, api(Optional.empty()));
     }
 

@@ -4,6 +4,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.EventExecutor;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.store.EtcdException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Offers the methods of the API over gRPC, at one port. */
@@ -34,7 +36,7 @@ record EtcdGrpcApi(Namespaces namespaces, PortRouting routing, Http1Service gate
 
     @Override
     public List<ServerServiceDefinition> services(EventLoopGroup eventLoops) {
-        namespaces.relay().runOn(eventLoops);
+        namespaces.relay().runOn(() -> currentOrAny(eventLoops));
         Map<String, ServerServiceDefinition.Builder> byName = new LinkedHashMap<>();
         for (EtcdMethod method : namespaces.ofDefault().methods()) {
             byName.computeIfAbsent(method.service(), ServerServiceDefinition::builder)
@@ -44,6 +46,15 @@ record EtcdGrpcApi(Namespaces namespaces, PortRouting routing, Http1Service gate
                                     GrpcCall.start(routing, method, call, headers, eventLoops));
         }
         return byName.values().stream().map(ServerServiceDefinition.Builder::build).toList();
+    }
+
+    private static Executor currentOrAny(EventLoopGroup eventLoops) {
+        for (EventExecutor loop : eventLoops) {
+            if (loop.inEventLoop()) {
+                return loop;
+            }
+        }
+        return eventLoops.next();
     }
 
     @Override

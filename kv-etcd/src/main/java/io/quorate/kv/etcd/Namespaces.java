@@ -2,13 +2,19 @@ package io.quorate.kv.etcd;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.etcd.relay.Relay;
+import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.etcd.service.Destination;
 import io.quorate.kv.etcd.service.EtcdServices;
+import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.ReplySpace;
 import io.quorate.kv.etcd.store.Spool;
 import io.quorate.kv.etcd.v3.AuthenticateRequest;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Namespaces {
 
     private final EtcdServices ofDefault;
+    private final AccessControl usersOfDefault;
     private final ClientBudget budget;
     private final Spool spool;
     private final Optional<NamespaceRouter> router;
@@ -29,15 +36,12 @@ final class Namespaces {
     private final Map<String, ServedNamespace> served = new ConcurrentHashMap<>();
     private volatile boolean isStopping;
 
-    Namespaces(
-            EtcdServices ofDefault,
-            ClientBudget budget,
-            Spool spool,
-            Optional<NamespaceRouter> router) {
+    Namespaces(EtcdServices ofDefault, ClientBudget budget, Spool spool, KvNode node) {
+        this.usersOfDefault = AccessControl.of(node);
         this.ofDefault = ofDefault;
         this.budget = budget;
         this.spool = spool;
-        this.router = router;
+        this.router = NamespaceRouter.of(node);
         this.relay = new Relay(ofDefault);
     }
 
@@ -50,7 +54,7 @@ final class Namespaces {
     }
 
     ReplySpace spoolOf(String name) {
-        return spool.ofNamespace(name);
+        return isFurther(name) ? spool.ofNamespace(name) : spool;
     }
 
     String nameOf(KvCaller caller) {
@@ -74,7 +78,24 @@ final class Namespaces {
     }
 
     ClientBudget budgetOf(String name) {
-        return name.equals(NamespaceRouter.DEFAULT) ? budget : budget.ofNamespace(name);
+        return isFurther(name) ? budget.ofNamespace(name) : budget;
+    }
+
+    private boolean isFurther(String name) {
+        return !name.equals(NamespaceRouter.DEFAULT) && exists(name);
+    }
+
+    boolean exists(String name) {
+        return name.equals(NamespaceRouter.DEFAULT)
+                || (router.isPresent() && router.get().exists(name));
+    }
+
+    /** Refuses a login to a namespace that does not exist, as slowly as a wrong password. */
+    void refuse(AuthenticateRequest login, Call call) {
+        Requester who = Requester.of(call.caller(), Rights.ofUnknown(""), EtcdServices.PROTOCOL);
+        usersOfDefault
+                .logIn(who, call.caller(), login.getName(), Bytes.utf8(login.getPassword()))
+                .whenComplete((token, failure) -> call.fail(EtcdException.wrongPassword()));
     }
 
     void add(String name, ServedNamespace namespace) {

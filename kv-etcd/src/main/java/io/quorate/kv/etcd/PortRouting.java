@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Leads the calls of one port to their namespaces. At the shared port, a call's credentials name
@@ -30,7 +31,7 @@ final class PortRouting implements Destination {
     private final Optional<String> own;
 
     /** The calls of further namespaces that may stay open indefinitely. */
-    private final ClosableSet<PortCall> waiting = new ClosableSet<>();
+    private final ClosableSet<NamespaceCall> waiting = new ClosableSet<>();
 
     PortRouting(Namespaces namespaces, Optional<String> own) {
         this.namespaces = namespaces;
@@ -57,7 +58,8 @@ final class PortRouting implements Destination {
         if (own.isEmpty() && destination == namespaces.ofDefault()) {
             return destination.open(method, call);
         }
-        PortCall ours = new PortCall(call, named(call.caller()));
+        NamespaceCall ours =
+                new NamespaceCall(call, named(call.caller()), UnaryOperator.identity());
         if (!method.waits()) {
             return destination.open(method, ours);
         }
@@ -85,8 +87,14 @@ final class PortRouting implements Destination {
 
         @Override
         public void onRequest(Message request) {
-            opened = open(namespaces.nameOf((AuthenticateRequest) request), method, call);
-            opened.onRequest(request);
+            AuthenticateRequest login = (AuthenticateRequest) request;
+            String namespace = namespaces.nameOf(login);
+            if (namespaces.exists(namespace)) {
+                opened = open(namespace, method, call);
+                opened.onRequest(login);
+            } else {
+                namespaces.refuse(login, call);
+            }
         }
 
         @Override

@@ -15,6 +15,7 @@ import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.namespace.NamespaceFrontEnd;
 import io.quorate.kv.protocol.namespace.Tunnel;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +70,25 @@ final class ServedNamespace extends StoreFrontEnd implements NamespaceFrontEnd, 
             return request -> {};
         }
         store.wake();
-        return services.get().open(method, call).andOnEnd(() -> onCallEnded(call));
+        return services.get()
+                .open(method, new NamespaceCall(call, call.caller(), this::asStopIfLeft))
+                .andOnEnd(() -> onCallEnded(call));
+    }
+
+    /**
+     * A replica that has left its group knows no leader, but the namespace has one. Clients give up
+     * their watches after that error, and resume them after a stop.
+     */
+    private EtcdException asStopIfLeft(EtcdException error) {
+        if (!error.getMessage().equals(EtcdException.noLeader().getMessage())) {
+            return error;
+        }
+        ServingState state = context.node().orElseThrow().servingState();
+        return calls.isClosed()
+                        || state == ServingState.NOT_A_MEMBER
+                        || state == ServingState.STOPPED
+                ? EtcdException.stopped()
+                : error;
     }
 
     private void onCallEnded(Call call) {

@@ -8,7 +8,9 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCalls;
+import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdStore;
@@ -19,6 +21,7 @@ import io.quorate.kv.etcd.v3.PutRequest;
 import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.etcd.v3.ResponseHeader;
+import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
@@ -27,6 +30,7 @@ import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.v1.StatusReply;
 import java.io.IOException;
@@ -34,6 +38,7 @@ import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -51,19 +56,22 @@ class EtcdFrontEndTest {
     private final CountDownLatch received = new CountDownLatch(1);
     private final CompletableFuture<PutResponse> reply = new CompletableFuture<>();
 
-    private KvFrontEnd frontEnd(KvNode node) {
-        FrontEndContext context =
-                new FrontEndContext(
-                        "localhost:0",
-                        Optional.empty(),
-                        FrontEndContext.ClientCertificates.OPTIONAL,
-                        1 << 20,
-                        (caller, method) -> {
-                            throw new UnsupportedOperationException();
-                        },
-                        false);
+    private static FrontEndContext context(KvNode node) {
+        return new FrontEndContext(
+                "localhost:0",
+                Optional.empty(),
+                FrontEndContext.ClientCertificates.OPTIONAL,
+                1 << 20,
+                (caller, method) -> {
+                    throw new UnsupportedOperationException();
+                },
+                false,
+                Optional.of(node));
+    }
+
+    private EtcdFrontEnd frontEnd(KvNode node) {
         return new EtcdFrontEnd(
-                context, node, heldStore(), StoreLoops.onThreads(), StoreSettings.DEFAULT);
+                context(node), node, heldStore(), StoreLoops.onThreads(), StoreSettings.DEFAULT);
     }
 
     private static String ask(KvFrontEnd frontEnd, String line, String body) throws IOException {
@@ -143,6 +151,23 @@ class EtcdFrontEndTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"NO_LEADER,no leader", "NOT_A_MEMBER,server stopped"})
+    void aReplicaThatHasLeftItsGroupDoesNotSayThatThereIsNoLeader(ServingState state, String error)
+            throws IOException {
+        try (EtcdFrontEnd frontEnd = frontEnd(new OpenNode())) {
+            frontEnd.add("shop", context(new IdleReplica(state)));
+            int port = KvProtocol.endpoint(frontEnd.listen("shop", "localhost:0").address()).port();
+            try (Socket client = new Socket("localhost", port)) {
+                client.getOutputStream()
+                        .write(
+                                "POST /v3/watch HTTP/1.0\r\ngrpc-metadata-hasleader: true\r\n\r\n"
+                                        .getBytes(US_ASCII));
+                assertThat(readUntilClosed(client)).contains(error);
+            }
+        }
+    }
+
     private void awaitGivingUp(KvFrontEnd frontEnd) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(50);
         while (!sender.hasGivenUp()) {
@@ -209,7 +234,7 @@ class EtcdFrontEndTest {
     }
 
     /** A node without users. */
-    private static final class OpenNode implements KvNode {
+    private static class OpenNode implements KvNode {
         volatile Optional<WriteObstacle> obstacle = Optional.empty();
 
         @Override
@@ -240,6 +265,35 @@ class EtcdFrontEndTest {
         @Override
         public LongAdder calls() {
             return new LongAdder();
+        }
+    }
+
+    /** A replica that never answers. */
+    private static final class IdleReplica extends OpenNode {
+        private final ServingState state;
+
+        IdleReplica(ServingState state) {
+            this.state = state;
+        }
+
+        @Override
+        public ServingState servingState() {
+            return state;
+        }
+
+        @Override
+        public KvService service() {
+            return null;
+        }
+
+        @Override
+        public Runnable listen(String program, ProgramListener listener) {
+            return () -> {};
+        }
+
+        @Override
+        public CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
+            return new CompletableFuture<>();
         }
     }
 }

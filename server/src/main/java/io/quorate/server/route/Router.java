@@ -57,6 +57,11 @@ public final class Router implements NamespaceRouter {
     }
 
     @Override
+    public boolean exists(String namespace) {
+        return entry(namespace).isPresent();
+    }
+
+    @Override
     public Tunnel relay(String namespace, String protocol, KvCaller caller) {
         return entry(namespace)
                 .filter(Namespace::getReady)

@@ -1,10 +1,7 @@
 package io.quorate.kv.etcd.relay;
 
-import com.google.common.collect.Streams;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
-import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.EventExecutorGroup;
 import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.etcd.service.CallListener;
 import io.quorate.kv.etcd.service.Destination;
@@ -22,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens and accepts the tunnels of a node, one for each call. Thread-safe; no method blocks. */
@@ -29,7 +27,7 @@ public final class Relay {
 
     private final EtcdServices declared;
     private final Map<String, Message> replyTypes = new ConcurrentHashMap<>();
-    private volatile @Nullable EventExecutorGroup eventLoops;
+    private volatile @Nullable Supplier<Executor> eventLoops;
 
     /**
      * Creates the relay of a front end.
@@ -40,19 +38,13 @@ public final class Relay {
         this.declared = declared;
     }
 
-    /** Sets the threads of the calls, before the first one. */
-    public void runOn(EventExecutorGroup threads) {
+    /** Sets what chooses the thread of each call, before the first one. */
+    public void runOn(Supplier<Executor> threads) {
         eventLoops = threads;
     }
 
-    /** The event loop of the calling thread, or any one if that is none. */
     private Executor eventLoop() {
-        EventExecutorGroup threads = Objects.requireNonNull(eventLoops);
-        EventExecutor loop =
-                Streams.stream(threads)
-                        .filter(EventExecutor::inEventLoop)
-                        .findAny()
-                        .orElseGet(threads::next);
+        Executor loop = Objects.requireNonNull(eventLoops).get();
         return task -> {
             try {
                 loop.execute(task);

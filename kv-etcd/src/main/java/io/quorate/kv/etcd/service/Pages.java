@@ -1,7 +1,6 @@
 package io.quorate.kv.etcd.service;
 
 import com.google.gson.JsonObject;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvNode;
@@ -48,12 +47,11 @@ public final class Pages {
     }
 
     CompletionStage<Page> serve(String target, KvCaller caller) {
-        QueryStringDecoder uri = new QueryStringDecoder(target);
-        return switch (uri.rawPath()) {
+        return switch (pathOf(target)) {
             case "/version" -> CompletableFuture.completedFuture(version());
             // With the parameter "serializable", a probe asks only whether the node is alive.
             case "/health" ->
-                    (uri.rawQuery().contains("serializable=true") ? alive() : ready())
+                    (target.contains("serializable=true") ? alive() : ready())
                             .thenApply(Pages::health);
             case "/livez" -> alive().thenApply(Pages::probe);
             case READY -> ready().thenApply(Pages::probe);
@@ -65,13 +63,15 @@ public final class Pages {
         };
     }
 
+    private static String pathOf(String target) {
+        return target.split("[?#]", 2)[0];
+    }
+
     /** What stands in for any page of a namespace that no node serves now. */
     public static Page unavailable(String target) {
         Check check =
                 new Check(Optional.of("no replica of the namespace answers this node"), false);
-        return new QueryStringDecoder(target).rawPath().equals("/health")
-                ? health(check)
-                : probe(check);
+        return pathOf(target).equals("/health") ? health(check) : probe(check);
     }
 
     /** Whether a write to a destination would work. */

@@ -70,7 +70,7 @@ class RelayTest implements NamespaceRouter {
         replica = new ServedNode(node, folder, 64 << 20);
         spool = new Spool(() -> folder, 8 << 20, node, () -> {});
         relay = new Relay(replica.services);
-        relay.runOn(eventLoop.eventLoop());
+        relay.runOn(eventLoop::eventLoop);
     }
 
     @Test

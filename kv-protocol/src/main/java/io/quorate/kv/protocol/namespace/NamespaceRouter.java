@@ -34,6 +34,14 @@ public interface NamespaceRouter {
     String namespaceOfLogin(String user, Bytes password);
 
     /**
+     * Whether this node knows a further namespace of that name. Keep nothing for other names, since
+     * any client can make them up.
+     */
+    default boolean exists(String namespace) {
+        return true;
+    }
+
+    /**
      * Opens a tunnel to the {@link NamespaceFrontEnd} of a protocol at another node. If no node can
      * serve the namespace, the tunnel fails soon after its start, and says why.
      */

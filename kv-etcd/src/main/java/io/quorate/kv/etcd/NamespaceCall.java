@@ -7,18 +7,24 @@ import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.protocol.KvCaller;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A call of a further namespace. Its port may end it too, since the namespace outlasts the port.
  * Thread-safe.
  */
-final class PortCall implements Call {
+final class NamespaceCall implements Call {
 
     private final Call call;
     private final KvCaller caller;
+    private final UnaryOperator<EtcdException> errors;
     private boolean hasEnded;
 
-    PortCall(Call call, KvCaller caller) {
+    /**
+     * @param errors turns an error into the one that the client gets
+     */
+    NamespaceCall(Call call, KvCaller caller, UnaryOperator<EtcdException> errors) {
+        this.errors = errors;
         this.call = call;
         this.caller = caller;
     }
@@ -75,7 +81,7 @@ final class PortCall implements Call {
     public synchronized void fail(EtcdException error) {
         if (!hasEnded) {
             hasEnded = true;
-            call.fail(error);
+            call.fail(errors.apply(error));
         }
     }
 }
