@@ -17,7 +17,11 @@ import java.util.function.Consumer;
 /**
  * What one life of a group has applied and acknowledged, which all its replicas must agree with.
  */
-final class Ledger {
+public final class Ledger {
+
+    /** A command that changes nothing. */
+    public static final Bytes BLANK = Bytes.EMPTY;
+
     private final String name;
     private final Consumer<String> violations;
     private final List<String> commands = new ArrayList<>();
@@ -25,26 +29,26 @@ final class Ledger {
     private int created;
     private int observed;
 
-    Ledger(String name, Consumer<String> violations) {
+    public Ledger(String name, Consumer<String> violations) {
         this.name = name;
         this.violations = violations;
     }
 
     /** A command that no other life or request has. */
-    Bytes newCommand(int padding) {
+    public Bytes newCommand(int padding) {
         return Bytes.utf8(name + ": " + ++created + " ".repeat(padding));
     }
 
-    int size() {
+    public int size() {
         return commands.size();
     }
 
     /** The most commands that any client knows to be applied. */
-    int observed() {
+    public int observed() {
         return observed;
     }
 
-    void onResult(Bytes command, long count) {
+    public void onResult(Bytes command, long count) {
         if (count > commands.size() || !commands.get((int) count - 1).equals(command.toUtf8())) {
             violations.accept(
                     "'" + command.toUtf8().strip() + "' has the result of another command");
@@ -55,7 +59,7 @@ final class Ledger {
     /**
      * @param floor what was {@link #observed} when the read began
      */
-    void onRead(NodeId node, int floor, int count) {
+    public void onRead(NodeId node, int floor, int count) {
         if (count < floor) {
             violations.accept(
                     "node "
@@ -74,12 +78,12 @@ final class Ledger {
      * @param mayBeOutdated whether the replica may be from an old copy of a disk, and so from an
      *     earlier life
      */
-    State newState(BooleanSupplier mayBeOutdated) {
+    public State newState(BooleanSupplier mayBeOutdated) {
         return new State(mayBeOutdated);
     }
 
     /** A replica's state: the number of commands, which is also the result of each. */
-    final class State extends TypedStateMachine<String, Long> {
+    public final class State extends TypedStateMachine<String, Long> {
         private final BooleanSupplier mayBeOutdated;
         private int count;
 
@@ -93,12 +97,15 @@ final class Ledger {
             return !mayBeOutdated.getAsBoolean();
         }
 
-        int count() {
+        public int count() {
             return count;
         }
 
         @Override
         protected Long execute(String command) {
+            if (command.isEmpty()) {
+                return (long) count;
+            }
             if (!command.startsWith(name + ":")) {
                 onForeign("applies '" + command.strip() + "'");
             } else if (count < commands.size() && !commands.get(count).equals(command)) {

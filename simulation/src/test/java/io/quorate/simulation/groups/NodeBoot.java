@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.Member;
 import io.quorate.api.NodeLimits;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
@@ -13,6 +14,7 @@ import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.node.GroupNode;
+import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.node.NodeEnvironment;
 import io.quorate.runtime.node.SharedRepair;
 import io.quorate.runtime.storage.DamagedStorage;
@@ -31,13 +33,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 
 /**
- * Starts a {@link GroupNode} in a simulated process, or repairs its log. Timeouts and sizes are a
- * fraction of the usual ones.
+ * Starts a {@link GroupNode} or a {@link NestedNode} in a simulated process, or repairs its log.
+ * Timeouts and sizes are a fraction of the usual ones.
  */
-final class NodeBoot {
+public final class NodeBoot {
     static final int SEGMENT_BYTES = 16 << 10;
 
     private static final ClusterId CLUSTER = new ClusterId("sim");
@@ -85,29 +90,43 @@ final class NodeBoot {
                     .toList();
 
     private final SimHost host;
-    private final NodeTransport transport;
+
     private final ReplicaRuntime.NodePlan plan;
     private final StorageContext context;
     private final NodeEnvironment environment;
     private final LogFormats formats;
 
     NodeBoot(SimHost host, NodeTransport transport, Set<Integer> removedGroups) {
+        this(
+                host,
+                host.nodes().get(host.id().value() - 1),
+                host.nodes(),
+                (boot, name) -> transport,
+                removedGroups);
+    }
+
+    private NodeBoot(
+            SimHost host,
+            Member self,
+            List<Member> nodes,
+            BiFunction<UUID, String, Transport> transports,
+            Set<Integer> removedGroups) {
         Settings storage =
                 Settings.of(
                         new WalStorageProvider(),
                         Map.of("segment_bytes", Integer.toString(SEGMENT_BYTES)));
         Path folder = Path.of(host.folder().description());
         this.host = host;
-        this.transport = transport;
+
         this.plan =
                 new ReplicaRuntime.NodePlan(
                         CLUSTER,
-                        host.nodes().get(host.id().value() - 1),
-                        host.nodes(),
+                        self,
+                        nodes,
                         folder,
                         storage,
                         SETTINGS,
-                        (incarnation, name) -> transport,
+                        transports,
                         ENGINE_LIMITS,
                         SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(2)),
                         NODE_LIMITS,
@@ -123,15 +142,33 @@ final class NodeBoot {
         this.formats = SharedStorage.formats(environment::formatOf);
     }
 
+    /** As {@link NestedNode#start}, on the transport of the replica beside it. */
+    public static NestedNode startNested(
+            SimHost host, ReplicaRuntime.Gate outer, LongSupplier logNumber) {
+        Member self = NestedNode.voter(host.id());
+        NodeBoot boot =
+                new NodeBoot(host, self, List.of(self), NestedNode.transportsOn(outer), Set.of());
+        SharedStorage storage = new SharedStorage(boot.openFiles());
+        try {
+            return NestedNode.start(boot.plan, boot.environment, storage, logNumber);
+        } catch (ConsensusException e) {
+            storage.close();
+            throw e;
+        }
+    }
+
+    private Transport transport() {
+        return plan.transports().apply(host.opening(), SharedStorage.OWNER);
+    }
+
+    private RepairableStorage openFiles() {
+        return RepairableStorage.open(
+                host.folder(), context, host.newDiskLane(), host.opening(), formats, host::log);
+    }
+
     GroupNode start() {
-        RepairableStorage files =
-                RepairableStorage.open(
-                        host.folder(),
-                        context,
-                        host.newDiskLane(),
-                        host.opening(),
-                        formats,
-                        host::log);
+        RepairableStorage files = openFiles();
+        Transport transport = transport();
         try {
             return GroupNode.start(plan, environment, new SharedStorage(files), transport);
         } catch (ConsensusException e) {
@@ -148,7 +185,7 @@ final class NodeBoot {
                     environment.gate(
                             plan,
                             HistoryStore.ofDamagedNode(host.id(), storage, host.opening()),
-                            transport);
+                            transport());
             gate.start();
             return SharedRepair.ofLog(storage, plan, environment, gate)
                     .start(damage, OptionalLong.of(0), host.nodes());

@@ -196,7 +196,7 @@ public final class SimulatedServer implements KvNode {
         return scheduler;
     }
 
-    KvGroup group() {
+    public KvGroup group() {
         return group;
     }
 

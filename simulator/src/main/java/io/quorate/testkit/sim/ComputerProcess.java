@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /**
  * One run of a process on a {@link Computer}, from its boot until it stops or crashes. All its
@@ -77,6 +78,10 @@ public abstract class ComputerProcess {
 
     public final Transport transport() {
         return transport;
+    }
+
+    final void dropMessagesIf(Predicate<Envelope> condition) {
+        transport.dropIf(condition);
     }
 
     /** The random stream of this process, from which its parts split their own. */

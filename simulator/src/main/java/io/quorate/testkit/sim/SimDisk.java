@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +106,19 @@ public final class SimDisk implements Disk {
         nameChanges.clear();
         durableNames = image.copy();
         names = new TreeMap<>(durableNames);
+    }
+
+    /** Replaces the files with some names by those of a copy. Call it between two processes. */
+    void restore(Image image, Predicate<String> isReplaced) {
+        TreeMap<String, SimFile> files = new TreeMap<>(durableNames);
+        files.keySet().removeIf(isReplaced);
+        image.files.forEach(
+                (name, file) -> {
+                    if (isReplaced.test(name)) {
+                        files.put(name, file);
+                    }
+                });
+        restore(new Image(files));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineLimits;
+import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Settings;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** The simulated process in which a {@link SimServer.Instance} runs. */
 public final class SimHost {
@@ -38,6 +40,11 @@ public final class SimHost {
      */
     public Transport transport() {
         return process.transport();
+    }
+
+    /** Loses the arriving messages that meet a condition, also after the faults have stopped. */
+    public void dropMessagesIf(Predicate<Envelope> condition) {
+        process.dropMessagesIf(condition);
     }
 
     /** Runs a task after a delay by this node's clock, unless the process has ended by then. */
@@ -106,6 +113,16 @@ public final class SimHost {
     /** A separate directory on the node's disk. All faults of that disk affect it too. */
     public Disk folder() {
         return new DiskFolder(process.node().disk());
+    }
+
+    /** Copies the durable files of the {@link #folder}. */
+    public SimDisk.Image copyFolder() {
+        return process.node().disk().image();
+    }
+
+    /** Replaces the files of the {@link #folder}. Call it only in {@link SimServer#boot}. */
+    public void replaceFolder(SimDisk.Image copy) {
+        process.node().disk().restore(copy, DiskFolder::contains);
     }
 
     /** Flips a bit in one of the files of the {@link #folder}, if it has any. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** The transport of one process, on the simulated network. */
 final class SimTransport implements Transport {
@@ -22,6 +23,7 @@ final class SimTransport implements Transport {
     private final SimNetwork network;
     private final TreeMap<Integer, EnvelopeListener> listeners = new TreeMap<>();
     private final TreeMap<NodeId, Member> peers = new TreeMap<>();
+    private Predicate<Envelope> isDropped = envelope -> false;
     private boolean running;
 
     SimTransport(ComputerProcess process, SimNetwork network, List<Member> members) {
@@ -32,11 +34,15 @@ final class SimTransport implements Transport {
 
     boolean receive(Channel channel, Envelope envelope, UUID presented) {
         EnvelopeListener listener = listeners.get(envelope.group());
-        if (!running || listener == null) {
+        if (!running || listener == null || isDropped.test(envelope)) {
             return false;
         }
         process.run(() -> listener.onEnvelope(channel, envelope, presented));
         return true;
+    }
+
+    void dropIf(Predicate<Envelope> condition) {
+        isDropped = condition;
     }
 
     @Override

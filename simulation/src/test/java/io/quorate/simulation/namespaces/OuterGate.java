@@ -1,0 +1,94 @@
+package io.quorate.simulation.namespaces;
+
+import io.quorate.api.Channel;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Envelope;
+import io.quorate.api.EnvelopeListener;
+import io.quorate.api.HistoryStatus;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.PeerLink;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.Transport;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The transport of the first group, as a nested node gets it. The world has only one history. */
+record OuterGate(Transport shared, Runnable beforeAnswer) implements ReplicaRuntime.Gate {
+
+    @Override
+    public boolean send(Channel channel, Envelope envelope) {
+        boolean isHeartbeat = envelope.kind() == 0;
+        if (envelope.group() == ReservedGroups.NESTED + ReservedGroups.HOSTED_NODES
+                && !isHeartbeat) {
+            beforeAnswer.run();
+        }
+        return shared.send(channel, envelope);
+    }
+
+    @Override
+    public void listen(int group, EnvelopeListener listener) {
+        shared.listen(group, listener);
+    }
+
+    @Override
+    public void unlisten(int group) {
+        shared.unlisten(group);
+    }
+
+    @Override
+    public String address() {
+        return shared.address();
+    }
+
+    @Override
+    public int payloadBytesMax() {
+        return shared.payloadBytesMax();
+    }
+
+    @Override
+    public List<PeerLink> links() {
+        return shared.links();
+    }
+
+    @Override
+    public Membership initialMembers() {
+        throw notOwned();
+    }
+
+    @Override
+    public HistoryStatus status() {
+        throw notOwned();
+    }
+
+    @Override
+    public void updatePeers(List<Member> members) {
+        throw notOwned();
+    }
+
+    @Override
+    public void guard(Supplier<Membership> members, Consumer<ConsensusError> failed) {
+        throw notOwned();
+    }
+
+    @Override
+    public void found() {
+        throw notOwned();
+    }
+
+    @Override
+    public void start() {
+        throw notOwned();
+    }
+
+    @Override
+    public void close() {
+        throw notOwned();
+    }
+
+    private static UnsupportedOperationException notOwned() {
+        return new UnsupportedOperationException("the transport belongs to the first group");
+    }
+}
