@@ -328,6 +328,11 @@ final class RocksKvStore implements KvStore {
                 (covered, isFlushed) -> makeDurable(covered, isFlushed ? current : null));
     }
 
+    @Override
+    public void flush() throws IOException {
+        makeDurable(locks.read(() -> databases.current().position()), null);
+    }
+
     /**
      * Ensures that no crash rolls this store back below {@code snapshotPosition}.
      *
