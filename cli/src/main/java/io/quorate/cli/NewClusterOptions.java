@@ -54,6 +54,13 @@ final class NewClusterOptions {
     private List<String> hosts = new ArrayList<>();
 
     @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            split = ",",
+            description = "The zones of the nodes, which take them in turn (default: none).")
+    private List<String> zones = new ArrayList<>();
+
+    @Option(
             names = "--client-port",
             paramLabel = "PORT",
             description =
@@ -157,6 +164,7 @@ final class NewClusterOptions {
         return new NewCluster(
                 name == null ? nameOf(folder) : name,
                 hosts.isEmpty() ? List.of("localhost") : hosts,
+                zones,
                 count,
                 spares,
                 engine == null ? "raft" : engine,
@@ -202,12 +210,13 @@ final class NewClusterOptions {
                 || insecure
                 || spares > 0
                 || !hosts.isEmpty()
+                || !zones.isEmpty()
                 || clientPort != null
                 || peerPort != null
                 || httpPort != null
                 || !frontEndPorts.given().isEmpty()) {
             throw new UsageException(
-                    "%s holds a cluster already: leave out the options for a new one (--host, --client-port, --peer-port, --http-port, %s, --tls, --secure, --spare, --insecure)"
+                    "%s holds a cluster already: leave out the options for a new one (--host, --zone, --client-port, --peer-port, --http-port, %s, --tls, --secure, --spare, --insecure)"
                             .formatted(folder.path(), FrontEndPorts.names()));
         }
     }

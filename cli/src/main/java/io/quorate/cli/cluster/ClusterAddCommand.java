@@ -49,6 +49,13 @@ final class ClusterAddCommand extends MemberChangeCommand {
             description = "Its address for clients; an application needs none.")
     private String clientAddress = "";
 
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description =
+                    "Its zone, in a cluster of 'quorate up'. Elsewhere, set it in the node's config.")
+    private String zone = "";
+
     @Option(names = "--voter", description = "Waits until it has caught up, then lets it vote.")
     private boolean voter;
 
@@ -57,6 +64,10 @@ final class ClusterAddCommand extends MemberChangeCommand {
     @Override
     void validate() {
         requireEndpoint(clientAddress);
+        if (!zone.isEmpty() && !address.isEmpty()) {
+            throw new UsageException(
+                    "--zone goes without --address; otherwise set zone in the node's table in its config");
+        }
         if (!voter) {
             given().ignore("without --voter", "--wait", "--no-wait");
         }
@@ -66,6 +77,14 @@ final class ClusterAddCommand extends MemberChangeCommand {
     Result change(KvAdmin admin, NodeId id, OptionalLong ifVersion)
             throws IOException, InterruptedException {
         ClusterMembers members = add(admin, id, ifVersion);
+        if (!KnownNamespaces.of(endpoints()).isEmpty()) {
+            err().println(
+                            TypedName.in(
+                                    "to give node "
+                                            + id
+                                            + " its share of the namespaces: quorate cluster rebalance"
+                                            + endpoints().again()));
+        }
         if (!voter) {
             return new Result(
                     "is a learner; next: quorate cluster promote " + id + endpoints().again(),
@@ -82,7 +101,8 @@ final class ClusterAddCommand extends MemberChangeCommand {
 
     private ClusterMembers add(KvAdmin admin, NodeId id, OptionalLong ifVersion)
             throws IOException, InterruptedException {
-        Optional<ManagedNodes> managed = ManagedNodes.of(this, spec);
+        Optional<ManagedNodes> managed =
+                ManagedNodes.of(this, spec).map(nodes -> nodes.inZone(zone));
         if (address.isEmpty()) {
             return managed.orElseThrow(
                             () ->

@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.v1.PlanMovesRequest;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.namespace.MoveOptions;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  quorate cluster drain 2 --yes",
             "  quorate cluster drain 2 --undo"
         })
-final class ClusterDrainCommand extends ClusterCommand {
+final class ClusterDrainCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
     @Parameters(paramLabel = "NODE", arity = "1..*", description = "The numbers of the nodes.")
     private List<String> nodes = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.v1.PlanMovesRequest;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.namespace.MoveOptions;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Mixin;
             "  quorate cluster rebalance",
             "  quorate cluster rebalance --yes --json"
         })
-final class ClusterRebalanceCommand extends ClusterCommand {
+final class ClusterRebalanceCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
     @Mixin private MoveOptions moves = new MoveOptions();
 

@@ -1,6 +1,8 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.NodeId;
+import io.quorate.cli.command.TypedName;
+import io.quorate.cli.command.Warning;
 import io.quorate.kv.client.KvAdmin;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
@@ -10,7 +12,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "remove",
         description = {
-            "Removes a member; it may be the leader.",
+            "Removes a member; it may be the leader. If it has replicas of namespaces, first run 'quorate cluster drain'; or else add --force, and then run 'quorate cluster rebalance'.",
             "Stop its process afterwards; in a cluster of 'quorate up', the next 'quorate up' stops"
                     + " it, and drops it from the config. Never use its number again."
         },
@@ -25,6 +27,17 @@ final class ClusterRemoveCommand extends MemberChangeCommand {
     @Override
     Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) {
         boolean wasMember = admin.members().membership().contains(node);
+        if (force.isSet()
+                && KnownNamespaces.of(endpoints()).stream()
+                        .anyMatch(each -> each.getEntry().getNodesList().contains(node.value()))) {
+            Warning.print(
+                    err(),
+                    TypedName.in(
+                            "namespaces lack the replicas of node "
+                                    + node
+                                    + " until you run: quorate cluster rebalance"
+                                    + endpoints().again()));
+        }
         String next =
                 ManagedNodes.of(this, spec).isPresent()
                         ? "quorate up" + endpoints().again() + " stops it, and updates the config"

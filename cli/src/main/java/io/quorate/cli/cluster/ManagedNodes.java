@@ -50,8 +50,11 @@ final class ManagedNodes {
     private final CommandSpec root;
     private final ClusterFolder folder;
     private final FolderMembers members;
+    private final String zone;
 
-    private ManagedNodes(ClusterCommand command, CommandSpec root, ClusterFolder folder) {
+    private ManagedNodes(
+            ClusterCommand command, CommandSpec root, ClusterFolder folder, String zone) {
+        this.zone = zone;
         this.root = root;
         this.command = command;
         this.folder = folder;
@@ -66,8 +69,13 @@ final class ManagedNodes {
         return command.endpoints()
                 .target()
                 .ownFolder()
-                .map(folder -> new ManagedNodes(command, spec.root(), folder))
+                .map(folder -> new ManagedNodes(command, spec.root(), folder, ""))
                 .filter(nodes -> nodes.members.isManaged());
+    }
+
+    /** The same, but the nodes that it adds get a zone. */
+    ManagedNodes inZone(String next) {
+        return new ManagedNodes(command, root, folder, next);
     }
 
     FolderMembers members() {
@@ -122,7 +130,7 @@ final class ManagedNodes {
             throws IOException, InterruptedException {
         dropRemovedLocked();
         boolean isNew = members.table(node).isEmpty();
-        Config.MemberConfig table = members.addLearner(node, given);
+        Config.MemberConfig table = members.addLearner(node, given, zone);
         if (!given.getOrDefault("address", table.address()).equals(table.address())) {
             throw new UsageException(
                     "%s lists node %s at %s".formatted(folder.config(), node, table.address()));

@@ -139,12 +139,21 @@ public final class FolderMembers {
      * @param given the addresses to use, by their keys; the others are chosen
      */
     public MemberConfig addLearner(NodeId node, Map<String, String> given) throws IOException {
+        return addLearner(node, given, "");
+    }
+
+    /** The same for a node in a zone, which may be empty. */
+    public MemberConfig addLearner(NodeId node, Map<String, String> given, String zone)
+            throws IOException {
         Config config = config();
         if (table(config, node).isEmpty()) {
-            Map<String, String> addresses = NewAddresses.of(node, config.members(), given);
+            Map<String, String> values = NewAddresses.of(node, config.members(), given);
+            if (!zone.isEmpty()) {
+                values.put("zone", zone);
+            }
             edit(
                     "add node " + node,
-                    text -> text.addLearner(node, addresses),
+                    text -> text.addLearner(node, values),
                     edited -> table(edited, node).isPresent());
         }
         return table(node).orElseThrow();

@@ -25,6 +25,7 @@ import java.util.function.Function;
  *
  * @param name its name
  * @param hosts one host for all nodes, or one for each
+ * @param zones the zones that the nodes take in turn; empty for none
  * @param nodes the number of nodes, which are numbered from 1 up
  * @param spares the number of additional nodes that get certificates, so that they can join later
  * @param engine the engine's name
@@ -43,6 +44,7 @@ import java.util.function.Function;
 public record NewCluster(
         String name,
         List<String> hosts,
+        List<String> zones,
         int nodes,
         int spares,
         String engine,
@@ -60,6 +62,7 @@ public record NewCluster(
 
     public NewCluster {
         hosts = List.copyOf(hosts);
+        zones = List.copyOf(zones);
         otherPorts = Map.copyOf(otherPorts);
         tls |= secure;
         if (hosts.isEmpty() || (hosts.size() != 1 && hosts.size() != nodes)) {

@@ -44,7 +44,7 @@ final class NewClusterToml {
         key("founding", "all");
         line("# Written when it has begun, so that it never begins again by itself without data.");
         key("founded_file", "founded");
-        members.forEach(this::member);
+        members.forEach(member -> member(member, cluster.zones()));
         line("");
         line("# To add nodes on this machine:  quorate cluster resize N");
         line(
@@ -89,7 +89,7 @@ final class NewClusterToml {
         key("format", "text");
     }
 
-    private void member(MemberText member) {
+    private void member(MemberText member, List<String> zones) {
         line("");
         line("[[cluster.members]]");
         line("id = " + member.id());
@@ -99,6 +99,9 @@ final class NewClusterToml {
         key("http_address", member.httpAddress());
         member.otherAddresses()
                 .forEach((protocol, address) -> key(ClientProtocols.addressKey(protocol), address));
+        if (!zones.isEmpty()) {
+            key("zone", zones.get((member.id() - 1) % zones.size()));
+        }
     }
 
     private void tls(NewCluster cluster, ClusterFolder folder) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** A subcommand of {@code quorate namespace}. */
 @Uses({Uses.CONNECTION, Uses.JSON})
-abstract class NamespaceCommand extends BaseCommand {
+abstract class NamespaceCommand extends BaseCommand implements Endpoints.WholeCluster {
 
     @ParentCommand private NamespaceCommandGroup group = new NamespaceCommandGroup();
 
