@@ -31,7 +31,7 @@ class NamespaceCommandsTest {
 
     private void start(int count, String... sets) throws IOException {
         nodes =
-                TestNodes.ledByFirst(
+                TestNodes.replicated(
                         directory,
                         count,
                         Stream.concat(Stream.of(SETS), Stream.of(sets)).toArray(String[]::new));
