@@ -19,10 +19,11 @@ import io.quorate.kv.client.KvNamespaces;
 import io.quorate.server.config.ClientProtocols;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A command's calls about namespaces. Once it has an overview it knows all nodes, and so outlives
@@ -36,14 +37,18 @@ public final class NamespaceClient implements AutoCloseable {
 
     private final Endpoints endpoints;
     private final PrintWriter err;
-    private final Set<String> known;
-    private KvAdmin admin;
+    private final KvAdmin admin;
+
+    /** Reads overviews at all nodes. Changes go only to the given endpoints. */
+    private Optional<KvAdmin> atAnyNode = Optional.empty();
+
+    private boolean hasLearnt;
 
     public NamespaceClient(Endpoints endpoints, PrintWriter err) {
         this.endpoints = endpoints;
         this.err = err;
         this.admin = endpoints.connectAdmin();
-        this.known = new LinkedHashSet<>(endpoints.target().endpoints());
+
         endpoints.limitEachCall();
     }
 
@@ -72,8 +77,14 @@ public final class NamespaceClient implements AutoCloseable {
 
     private NamespaceOverview list(ListNamespacesRequest request) {
         try {
-            return calls().list(request);
+            return atAnyNode.orElse(admin).namespaces().list(request);
         } catch (KvClientException e) {
+            if (e.code().equals(KvErrorCode.ADMIN_CLOSED) && atAnyNode.isPresent()) {
+                // With server.admin = "local", only this machine's node answers.
+                atAnyNode.get().close();
+                atAnyNode = Optional.empty();
+                return list(request);
+            }
             if (e.code().equals(KvErrorCode.UNIMPLEMENTED)) {
                 throw new KvClientException(
                         e.code(),
@@ -91,17 +102,23 @@ public final class NamespaceClient implements AutoCloseable {
                         .map(node -> node.getAddressesOrDefault(ClientProtocols.MAIN, ""))
                         .filter(address -> HostPort.problem(address).isEmpty())
                         .toList();
-        if (known.addAll(addresses)) {
-            KvClientConfig given = endpoints.config();
-            admin.close();
-            admin =
-                    KvAdmin.create(
-                            new KvClientConfig(
-                                    List.copyOf(known),
-                                    given.timeout(),
-                                    true,
-                                    given.protocol(),
-                                    given.security()));
+        KvClientConfig given = endpoints.config();
+        // Through a tunnel or a proxy, the nodes' own addresses may lead to another cluster.
+        if (!hasLearnt && !Collections.disjoint(given.endpoints(), addresses)) {
+            hasLearnt = true;
+            List<String> all =
+                    Stream.concat(given.endpoints().stream(), addresses.stream())
+                            .distinct()
+                            .toList();
+            atAnyNode =
+                    Optional.of(
+                            KvAdmin.create(
+                                    new KvClientConfig(
+                                            all,
+                                            given.timeout(),
+                                            true,
+                                            given.protocol(),
+                                            given.security())));
         }
         return overview;
     }
@@ -160,6 +177,7 @@ public final class NamespaceClient implements AutoCloseable {
 
     @Override
     public void close() {
+        atAnyNode.ifPresent(KvAdmin::close);
         admin.close();
     }
 }

@@ -76,6 +76,7 @@ class NamespaceCommandsTest {
                 .contains("\"nodes\":[4]", "\"engine\":\"raft\"");
 
         refused("cluster remove 2", 1, "quorate cluster drain 2");
+        refused("cluster remove 4 --force", 1, "jobs would lose its majority");
         refused("cluster drain 2", 2, "--yes");
         refused("cluster drain 2 3 --yes", 1, "needs 3 nodes");
         assertThat(done("cluster drain 2 --dry-run --json")).contains("\"from\":[2],\"to\":[4]");

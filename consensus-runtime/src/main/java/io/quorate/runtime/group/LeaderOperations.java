@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,7 +42,7 @@ public final class LeaderOperations implements Operations {
     private final List<Function<Member, CompletionStage<?>>> newcomerChecks =
             new CopyOnWriteArrayList<>();
 
-    private final List<Function<NodeId, CompletionStage<?>>> leaverChecks =
+    private final List<BiFunction<NodeId, MembershipChange, CompletionStage<?>>> leaverChecks =
             new CopyOnWriteArrayList<>();
 
     LeaderOperations(
@@ -58,8 +59,8 @@ public final class LeaderOperations implements Operations {
         newcomerChecks.add(check);
     }
 
-    /** As {@link #checkNewcomers}, for each node that a change removes, unless that is forced. */
-    public void checkLeavers(Function<NodeId, CompletionStage<?>> check) {
+    /** As {@link #checkNewcomers}, for each node that a change removes. */
+    public void checkLeavers(BiFunction<NodeId, MembershipChange, CompletionStage<?>> check) {
         leaverChecks.add(check);
     }
 
@@ -102,7 +103,7 @@ public final class LeaderOperations implements Operations {
     private CompletionStage<Void> runLeaverChecks(MembershipChange change) {
         Membership present = engine.status().membership();
         Set<NodeId> staying = change.members().stream().map(Member::id).collect(Collectors.toSet());
-        boolean isChecked = !change.forced() && change.expectedVersion() == present.version();
+        boolean isChecked = change.expectedVersion() == present.version();
         return CompletableFuture.allOf(
                 present.members().stream()
                         .map(Member::id)
@@ -112,7 +113,7 @@ public final class LeaderOperations implements Operations {
                                         leaverChecks.stream()
                                                 .map(
                                                         check ->
-                                                                check.apply(node)
+                                                                check.apply(node, change)
                                                                         .toCompletableFuture()))
                         .toArray(CompletableFuture<?>[]::new));
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Plans the moves of replicas, and enters them into a catalog. Its functions are pure, and refuse
@@ -86,7 +87,7 @@ public record MovePlans(List<NamespaceNode> nodes) {
         if (namespace.getPhase() == Namespace.Phase.SETTLED
                 && 2 * before.stream().filter(this::isUp).count() <= before.size()) {
             plan.addWarnings(
-                    "namespace %s moves only once a majority of its nodes %s is up"
+                    "namespace %s moves only once a majority of its nodes %s is up; if those are lost or removed, delete it, and restore a backup"
                             .formatted(namespace.getName(), before));
         }
     }
@@ -181,6 +182,30 @@ public record MovePlans(List<NamespaceNode> nodes) {
                                     names.size() == 1
                                             ? ""
                                             : " and " + (names.size() - 1) + " more"));
+        }
+    }
+
+    /**
+     * Refuses if a node that could still be drained is needed for the majority of a namespace. Once
+     * it is no member, its replica cannot be reached.
+     */
+    void requireDispensable(NamespaceCatalog catalog, int node) {
+        for (Namespace namespace : catalog.getNamespacesList()) {
+            List<Integer> voters =
+                    Stream.concat(
+                                    namespace.getNodesList().stream(),
+                                    namespace.getLeavingList().stream())
+                            .filter(each -> !namespace.getJoiningList().contains(each))
+                            .toList();
+            long others =
+                    voters.stream()
+                            .filter(each -> each != node && member(each).isPresent())
+                            .count();
+            if (isUp(node) && voters.contains(node) && 2 * others <= voters.size()) {
+                throw invalid(
+                        "namespace %s would lose its majority for good, so not even --force removes node %d while it is up; first: quorate cluster drain %2$d"
+                                .formatted(namespace.getName(), node));
+            }
         }
     }
 

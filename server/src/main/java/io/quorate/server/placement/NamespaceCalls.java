@@ -12,6 +12,7 @@ import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.PlanMovesRequest;
 import io.quorate.admin.v1.StartMovesReply;
 import io.quorate.admin.v1.UpdateNamespaceRequest;
+import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.KvErrorCode;
@@ -100,7 +101,14 @@ public final class NamespaceCalls {
     }
 
     /** Fails unless the namespaces can do without a node that is to be removed. */
-    public CompletionStage<Void> checkLeaver(NodeId node) {
+    public CompletionStage<Void> checkLeaver(NodeId node, MembershipChange change) {
+        if (change.forced()) {
+            return CompletableFuture.completedStage(catalog.known())
+                    .thenAccept(
+                            known ->
+                                    new MovePlans(overviews.nodes())
+                                            .requireDispensable(known, node.value()));
+        }
         return catalog.known().getRevision() == 0
                 ? CompletableFuture.completedStage(null)
                 : catalog.read()

@@ -167,6 +167,18 @@ class CatalogChangesTest {
     }
 
     @Test
+    void forceDoesNotRemoveTheMajorityOfANamespaceWhileItIsUp() {
+        createReady();
+        plans.requireDispensable(catalog.build(), 1);
+        nodes.remove(2);
+        plans.requireDispensable(catalog.build(), 4);
+        assertThatThrownBy(() -> plans.requireDispensable(catalog.build(), 1))
+                .hasMessageContaining("drain 1");
+        change(1, node -> node.setUp(false));
+        plans.requireDispensable(catalog.build(), 1);
+    }
+
+    @Test
     void aDeadTargetAndARemovedNodeAreReplaced() {
         createReady();
         plans.start(catalog, catalog.build(), drain(1));
