@@ -45,13 +45,15 @@ final class NamespaceFactory {
         return new NodeParts(config).openStoreBeside(namespace.node().getBean(KvStore.class));
     }
 
+    /** The programs, and so their caches, are those of the node. */
     @Singleton
     VersionedStore versionedStore(NamespaceHome namespace, KvStore store) {
         return new VersionedStore(
                 store,
                 new KeptWindow(
                         namespace.created().getHistoryVersions(),
-                        namespace.created().getHistoryBytes()));
+                        namespace.created().getHistoryBytes()),
+                namespace.node().getBean(VersionedStore.class).programs().available());
     }
 
     @Singleton

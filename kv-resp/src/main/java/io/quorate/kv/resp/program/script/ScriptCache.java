@@ -17,6 +17,9 @@ final class ScriptCache {
     private static final long BYTES_MAX = 16 << 20;
     private static final int ENTRY_BYTES = 256;
 
+    /** Such a text does not wait for a larger one, which may be of another namespace. */
+    private static final int SMALL_BYTES = 64 << 10;
+
     /** The least recently used first. */
     private final Map<String, Script> scripts = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -34,13 +37,20 @@ final class ScriptCache {
         Script script = find(sha);
         // Compares the texts too, since SHA-1 collisions can be constructed.
         if (script == null || !script.text().equals(text)) {
-            // Compiling a large text takes much memory, so only one thread at a time does it.
-            synchronized (compiler) {
-                script = Script.compile(sha, text);
-            }
+            script =
+                    text.size() <= SMALL_BYTES
+                            ? Script.compile(sha, text)
+                            : compileAlone(sha, text);
             add(script);
         }
         return script;
+    }
+
+    /** Compiling a large text takes much memory, so only one thread at a time does it. */
+    private Script compileAlone(String sha, Bytes text) {
+        synchronized (compiler) {
+            return Script.compile(sha, text);
+        }
     }
 
     private synchronized @Nullable Script find(String sha) {
