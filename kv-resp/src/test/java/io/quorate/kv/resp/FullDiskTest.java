@@ -3,6 +3,9 @@ package io.quorate.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.FullQuota;
+import io.quorate.kv.protocol.KvFailure;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class FullDiskTest {
@@ -30,5 +33,17 @@ class FullDiskTest {
 
         assertThat(peer.ask("del a", "set c added", "del b", "exists a b c"))
                 .isEqualTo(":1 -ERR DISK_FULL :1 :0");
+    }
+
+    @Test
+    void fullQuotaIsTheErrorForNoMemory() {
+        peer.ask("set a 1");
+        String problem = FullQuota.subject("shop", 1 << 20);
+        frontEnd.node.otherwise =
+                run ->
+                        CompletableFuture.failedStage(
+                                KvFailure.answer(KvErrorCode.DISK_FULL, problem, false));
+
+        assertThat(peer.ask("set a 2")).isEqualTo("-OOM command not allowed: " + problem);
     }
 }

@@ -6,12 +6,10 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.batch.BatchPacer;
 import io.quorate.kv.protocol.batch.CallLoop;
-import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.wire.RespError;
-import io.quorate.kv.resp.program.wire.Text;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -109,11 +107,7 @@ final class Batcher {
     }
 
     private void fail(Batch batch, ErrorDetail why) {
-        String reason = Text.of(Bytes.utf8(why.getMessage()));
-        RespError error =
-                ProgramCalls.isOutage(why)
-                        ? RespError.outage(reason)
-                        : new RespError("ERR " + reason);
+        RespError error = Refusals.errorOf(why);
         if (error.isOutage()) {
             // Also refuse the queued jobs, which would otherwise wait for another full timeout.
             List<Batch> queued = new ArrayList<>();

@@ -2,10 +2,9 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.FullQuota;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.resp.batch.Job;
+import io.quorate.kv.resp.batch.Refusals;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
@@ -69,13 +68,10 @@ final class AsyncReply {
         String reason = Text.of(Bytes.utf8(why.getMessage()));
         if (why.getCode().equals(KvErrorCode.UNAUTHENTICATED)) {
             return Authorization.wrongPassword();
-        } else if (FullQuota.caused(why)) {
-            return new RespError("OOM command not allowed: " + reason);
+
         } else if (why.getOutcomeUnknown()) {
             return new RespError("ERR the change may or may not have been made: " + reason);
         }
-        return ProgramCalls.isOutage(why)
-                ? RespError.outage(reason)
-                : new RespError("ERR " + reason);
+        return Refusals.errorOf(why);
     }
 }
