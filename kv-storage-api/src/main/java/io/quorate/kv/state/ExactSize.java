@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ExactSize {
     private static final long STEP_BYTES = 1 << 20;
     private static final int STEP_KEYS = 5_000;
+    private static final long WAIT_MILLIS = 100;
 
     private static final class Count {
         long bytes;
@@ -69,7 +71,9 @@ final class ExactSize {
 
     /** Counts some more keys, and returns whether all are counted. */
     boolean countMore() {
-        lock.lock();
+        if (!tryLock()) {
+            return false;
+        }
         try {
             if (counts.isEmpty()) {
                 store.columnFamilies()
@@ -92,6 +96,16 @@ final class ExactSize {
             return true;
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** A write may wait long for disk space, and the caller's thread has other work. */
+    private boolean tryLock() {
+        try {
+            return lock.tryLock(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

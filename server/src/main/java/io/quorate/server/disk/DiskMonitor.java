@@ -13,6 +13,7 @@ import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,9 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
 
     private void checkAndRepeat() {
         try {
+            boolean hasNamespaces =
+                    Files.isDirectory(config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER));
+            reserve.setLogCount(hasNamespaces ? 2 : 1);
             check(() -> reserve.check(dataBytes.orElse(0)));
         } finally {
             checkAfter(isTight() ? TIGHT_PERIOD_MILLIS : PERIOD_MILLIS);

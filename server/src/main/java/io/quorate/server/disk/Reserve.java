@@ -96,7 +96,11 @@ final class Reserve {
     }
 
     private final Volume volume;
-    private final long segmentBytes;
+    private final long bytesOfSegment;
+
+    /** What the node's logs may allocate at once: a segment each. */
+    private long segmentBytes;
+
     private boolean full;
     private int checksToWait;
     private long lastFreeBytes;
@@ -107,7 +111,12 @@ final class Reserve {
      */
     Reserve(Volume volume, long segmentBytes) {
         this.volume = volume;
+        this.bytesOfSegment = segmentBytes;
         this.segmentBytes = segmentBytes;
+    }
+
+    void setLogCount(int logs) {
+        segmentBytes = logs * bytesOfSegment;
     }
 
     /**

@@ -218,4 +218,12 @@ class ReserveTest {
         assertThat(settle(reserve).exhausted()).isFalse();
         assertThat(disk.usableBytes()).isEqualTo(128 * MIB);
     }
+
+    @Test
+    void writesNeedRoomForASegmentOfEachLog() throws IOException {
+        Reserve reserve = new Reserve(new FakeVolume(500 * MIB), SEGMENT);
+        long ofOne = reserve.check(0).neededBytes();
+        reserve.setLogCount(2);
+        assertThat(reserve.check(0).neededBytes()).isEqualTo(ofOne + SEGMENT);
+    }
 }

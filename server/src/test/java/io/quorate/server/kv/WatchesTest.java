@@ -223,4 +223,28 @@ class WatchesTest {
         assertThat(slow).allSatisfy(each -> assertThat(each.pages).isNotEmpty());
         assertThat(slow).allSatisfy(each -> assertThat(each.ends).isEmpty());
     }
+
+    @Test
+    void namespaceGetsOnlyAShareOfTheWatchesOfItsNode() {
+        try (Watches shop =
+                new Watches(
+                        database,
+                        new ProcessLimits(1L << 30, 65_536, 2),
+                        wakeUps::add,
+                        scheduler)) {
+            shop.shareLimitsWith(watches);
+            assertThat(openUntilRefused(shop)).isEqualTo(800);
+            assertThat(openUntilRefused(watches)).isEqualTo(160);
+        }
+    }
+
+    private static int openUntilRefused(Watches all) {
+        FakeClient stalled = new FakeClient();
+        stalled.hasCapacity = false;
+        int opened = -1;
+        for (; stalled.ends.isEmpty(); opened++) {
+            all.begin(all.create(new ChangeQuery("default", Bytes.EMPTY, 1), stalled));
+        }
+        return opened;
+    }
 }
