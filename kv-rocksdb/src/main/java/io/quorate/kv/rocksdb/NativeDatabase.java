@@ -18,7 +18,6 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
-import org.rocksdb.MutableDBOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -423,23 +422,6 @@ final class NativeDatabase {
                     + db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
         } catch (RocksDBException e) {
             throw failure("cannot estimate its size", e);
-        }
-    }
-
-    /** The size of the memtables that take writes. */
-    long activeMemtableBytes() throws IOException {
-        try {
-            return db.getAggregatedLongProperty("rocksdb.cur-size-active-mem-table");
-        } catch (RocksDBException e) {
-            throw failure("cannot estimate its size", e);
-        }
-    }
-
-    void limitOpenFiles(int files) throws IOException {
-        try {
-            db.setDBOptions(MutableDBOptions.builder().setMaxOpenFiles(files).build());
-        } catch (RocksDBException e) {
-            throw failure("cannot limit its open files", e);
         }
     }
 

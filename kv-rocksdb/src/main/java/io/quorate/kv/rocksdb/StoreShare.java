@@ -3,6 +3,8 @@ package io.quorate.kv.rocksdb;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.MutableDBOptions;
+import org.rocksdb.RocksDBException;
 
 /**
  * Keeps one store within its part of the {@link SharedResources}, and gives its memory back when it
@@ -63,7 +65,7 @@ final class StoreShare {
         checkedPosition = database.position();
         if (tuning.isFurther()
                 && checksWithoutWrite == IDLE_CHECKS
-                && database.rocks().activeMemtableBytes() >= FLUSHED_BYTES_MIN) {
+                && activeMemtableBytes(database.rocks()) >= FLUSHED_BYTES_MIN) {
             flushSoon();
         }
         if (database != limited) {
@@ -102,12 +104,29 @@ final class StoreShare {
         }
         int fitting = fittingFiles();
         if (files != fitting && database.rocks().hasSpaceForFamilies()) {
-            database.rocks().limitOpenFiles(fitting);
+            limitOpenFiles(database.rocks(), fitting);
             files = fitting;
         }
         if (shared.hasSeveralStores()) {
-            memtableBytes = database.rocks().activeMemtableBytes();
+            memtableBytes = activeMemtableBytes(database.rocks());
             shared.limitMemtables();
+        }
+    }
+
+    /** The size of the memtables that take writes. */
+    static long activeMemtableBytes(NativeDatabase db) throws IOException {
+        try {
+            return db.rocksDb().getAggregatedLongProperty("rocksdb.cur-size-active-mem-table");
+        } catch (RocksDBException e) {
+            throw db.failure("cannot estimate its size", e);
+        }
+    }
+
+    private static void limitOpenFiles(NativeDatabase db, int files) throws IOException {
+        try {
+            db.rocksDb().setDBOptions(MutableDBOptions.builder().setMaxOpenFiles(files).build());
+        } catch (RocksDBException e) {
+            throw db.failure("cannot limit its open files", e);
         }
     }
 

@@ -64,15 +64,15 @@ class SharedResourcesTest {
         List<RocksKvStore> quiet = List.of(open(), open(), open(), open(), open());
         fill(busy, 3_500);
         check(busy, 0);
-        assertThat(busy.database().activeMemtableBytes()).isGreaterThan(6 << 20);
+        assertThat(StoreShare.activeMemtableBytes(busy.database())).isGreaterThan(6 << 20);
         for (RocksKvStore store : quiet) {
             fill(store, 1_100);
             check(store, 0);
         }
         check(busy, 0);
-        assertThat(busy.database().activeMemtableBytes()).isLessThan(64 << 10);
+        assertThat(StoreShare.activeMemtableBytes(busy.database())).isLessThan(64 << 10);
         for (RocksKvStore store : quiet) {
-            assertThat(store.database().activeMemtableBytes()).isGreaterThan(2 << 20);
+            assertThat(StoreShare.activeMemtableBytes(store.database())).isGreaterThan(2 << 20);
         }
     }
 
@@ -89,7 +89,7 @@ class SharedResourcesTest {
 
         check(further, StoreShare.IDLE_CHECKS);
         assertThat(shared.rowCacheBytesOfOne()).isEqualTo(16 << 20);
-        assertThat(further.database().activeMemtableBytes()).isLessThan(64 << 10);
+        assertThat(StoreShare.activeMemtableBytes(further.database())).isLessThan(64 << 10);
         read(further, 700);
     }
 

@@ -70,8 +70,9 @@ final class ExactSize {
     }
 
     /** Counts some more keys, and returns whether all are counted. */
-    boolean countMore() {
-        if (!tryLock()) {
+    boolean countMore() throws InterruptedException {
+        // A write may wait long for disk space, and the caller's thread has other work.
+        if (!lock.tryLock(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
             return false;
         }
         try {
@@ -96,16 +97,6 @@ final class ExactSize {
             return true;
         } finally {
             lock.unlock();
-        }
-    }
-
-    /** A write may wait long for disk space, and the caller's thread has other work. */
-    private boolean tryLock() {
-        try {
-            return lock.tryLock(WAIT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 
@@ -176,7 +167,7 @@ final class ExactSize {
         bytes = counts.values().stream().mapToLong(count -> count.bytes).sum();
     }
 
-    /** As {@link KvStore#restore}. The count then begins anew. */
+    /** As {@link KvStore#restore}. The count then begins again. */
     void restore(long position, InputStream in) throws IOException {
         lock.lock();
         try {

@@ -226,7 +226,7 @@ public final class VersionedStore {
      * Counts some more of the keys for {@link #dataBytes}, and returns whether all are counted.
      * From the first call on, each write keeps that size current, at the cost of a read. Internal.
      */
-    public boolean countData() {
+    public boolean countData() throws InterruptedException {
         return writer.size().countMore();
     }
 

@@ -61,7 +61,7 @@ class ExactSizeTest {
     }
 
     @Test
-    void isExactAlthoughKeysChangeDuringTheCount() {
+    void isExactAlthoughKeysChangeDuringTheCount() throws InterruptedException {
         write(1_000, false);
         int steps = 0;
         while (!size.countMore()) {
@@ -75,7 +75,7 @@ class ExactSizeTest {
     }
 
     @Test
-    void countsAnewAfterARestore() throws IOException {
+    void countsAnewAfterARestore() throws IOException, InterruptedException {
         write(20, false);
         long before = scanned();
         InputStream snapshot = MemoryStores.snapshotOf(store);
@@ -86,7 +86,7 @@ class ExactSizeTest {
         assertThat(size.bytes()).isEqualTo(before);
     }
 
-    private void countAll() {
+    private void countAll() throws InterruptedException {
         boolean isDone = false;
         while (!isDone) {
             isDone = size.countMore();

@@ -15,8 +15,8 @@ class BufferLimitRaceTest {
     @RaceTest(
             @Planted(
                     in = BufferLimit.class,
-                    right = "total.addAndGet(-counted(held.getAndSet(CLOSED)));",
-                    wrong = "total.addAndGet(-counted(held.get())); held.set(CLOSED);"))
+                    right = "count(-counted(held.getAndSet(CLOSED)));",
+                    wrong = "count(-counted(held.get())); held.set(CLOSED);"))
     void aClosedShareHoldsNothing() {
         explore(
                 100,
@@ -37,7 +37,7 @@ class BufferLimitRaceTest {
     @RaceTest(
             @Planted(
                     in = BufferLimit.class,
-                    right = "total.addAndGet(change);",
+                    right = "count(change);",
                     wrong = "total.set(total.get() + change);"))
     void sharesStayWithinTheLimitTogether() {
         explore(

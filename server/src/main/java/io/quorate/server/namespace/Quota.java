@@ -107,7 +107,7 @@ final class Quota implements NodeService, StatusPart {
                 store.stopCountingData();
             }
             record(new Usage(store.estimateDataBytes(), 0, written));
-        } else if (store.countData()) {
+        } else if (countMore()) {
             record(new Usage(store.dataBytes(), quota, written));
         } else {
             // An unfinished count is too low, so it may only raise the size.
@@ -119,6 +119,15 @@ final class Quota implements NodeService, StatusPart {
             return 0;
         }
         return store.writtenBytes() == written ? RecurringTask.IDLE : delayMillis();
+    }
+
+    private boolean countMore() {
+        try {
+            return store.countData();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private void record(Usage now) {
