@@ -147,11 +147,12 @@ final class Quota implements NodeService, StatusPart {
         if (now.quota() > 0 && now.bytes() >= NEARLY_FULL * now.quota()) {
             StatusPart.concern(
                     status,
-                    ConcernKind.DISK_LOW,
-                    now.isFull()
-                            ? FullQuota.subject(home.name(), now.quota())
-                            : "namespace '%s' has nearly used up its quota of %s"
-                                    .formatted(home.name(), FullQuota.size(now.quota())),
+                    ConcernKind.QUOTA,
+                    "namespace %s has %s its quota of %s"
+                            .formatted(
+                                    home.name(),
+                                    now.isFull() ? "used up" : "nearly used up",
+                                    FullQuota.size(now.quota())),
                     "delete some of its keys, or raise its quota",
                     "");
         }

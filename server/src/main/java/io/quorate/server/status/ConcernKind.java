@@ -31,6 +31,8 @@ public enum ConcernKind {
     STATE_MACHINE_STALLED,
     /** The disk will soon have no space for writes. */
     DISK_LOW,
+    /** A namespace has used most or all of its quota. */
+    QUOTA,
     /** The check of the disk has hung or failed for a minute. */
     DISK_CHECK,
     /** The replicas' states differ, and no majority shows which is right. */
