@@ -12,6 +12,7 @@ import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
+import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.TimeOffset;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -32,7 +33,7 @@ class SalvageStoreTest {
         KvCommand.Run action =
                 new TimeOffset(700, List.of()).command(KvLimits.DEFAULT, List.of(NodeId.of(1)));
         Bytes correction = KvCommandCodec.encode(new KvCommand(action, Optional.empty(), 5_000));
-        try (SalvageStore state = new SalvageStore(stores, context, folder)) {
+        try (SalvageStore state = new SalvageStore(stores, context, folder, KeptWindow.DEFAULT)) {
             assertThat(state.shiftsTime(correction)).isTrue();
             assertThat(state.timeOf(correction)).hasValue(5_000);
 
