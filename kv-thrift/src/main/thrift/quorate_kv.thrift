@@ -548,7 +548,7 @@ struct StatusReply {
   // Present only if the node has scheduled backups.
   140: optional BackupProgress backup
   // The namespace that this status is about; empty for default.
-  150: optional string namespace_name
+  150: string namespace_name
 }
 
 struct SetFaultRequest {
