@@ -58,8 +58,12 @@ final class NamespaceFactory {
 
     @Singleton
     @Bean(preDestroy = "close")
-    NodeBackups backups(NodeConfig config, VersionedStore store, BeanProvider<Clocks> clocks) {
-        return new NodeBackups(config, Optional.empty(), store, clocks);
+    NodeBackups backups(
+            NamespaceHome namespace, VersionedStore store, BeanProvider<Clocks> clocks) {
+        return namespace
+                .node()
+                .getBean(NodeBackups.class)
+                .forNamespace(namespace::entry, store, clocks);
     }
 
     /** The log belongs to the node. */
