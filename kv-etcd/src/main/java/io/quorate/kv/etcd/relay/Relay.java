@@ -99,7 +99,7 @@ public final class Relay {
                         .getDescriptorForType()
                         .getFile()
                         .findServiceByName(service)
-                        .findMethodByName(method.grpc().getBareMethodName())
+                        .findMethodByName(method.meter().name())
                         .getOutputType();
         String name = method.request().getClass().getPackageName() + "." + type.getName();
         try {
