@@ -50,6 +50,7 @@ final class NodeView implements ShownNode {
     private final NodeHistory history;
     private final PeerConnections connections;
     private final PeerForwarding peers;
+    private final Optional<NamespaceStartup> startup;
     private final boolean isFurtherNamespace;
 
     NodeView(
@@ -65,7 +66,9 @@ final class NodeView implements ShownNode {
             NodeHistory history,
             PeerConnections connections,
             PeerForwarding peers,
-            GroupHome home) {
+            GroupHome home,
+            Optional<NamespaceStartup> startup) {
+        this.startup = startup;
         this.peers = peers;
         this.isFurtherNamespace = home.number() != ReservedGroups.SERVER_STATE;
         this.config = config;
@@ -162,8 +165,8 @@ final class NodeView implements ShownNode {
                         problem ->
                                 problem.isEmpty()
                                         ? CompletableFuture.completedFuture(problem)
-                                        : serving.settledState()
-                                                .thenCompose(state -> checkReads()));
+                                        : serving.settledState().thenCompose(state -> checkReads()))
+                .thenApply(problem -> problem.or(() -> startup.flatMap(NamespaceStartup::problem)));
     }
 
     private CompletionStage<Optional<String>> checkReads() {
