@@ -9,7 +9,6 @@ import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.kv.protocol.meter.SlowRequest;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.generation.StoredGroup;
-import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.config.MeterConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
@@ -48,13 +47,10 @@ public final class Meters implements NodeService {
             NodeConfig node,
             VersionedStore store,
             Optional<StoredGroup> stored,
-            Optional<NamespaceHome> namespace,
+            LogSyncs syncs,
             Readers readers,
             Scheduler scheduler) {
-        this.logSyncs =
-                namespace
-                        .map(home -> home.node().getBean(NestedLogSyncs.class).times())
-                        .orElseGet(Durations::new);
+        this.logSyncs = syncs.times();
         this.config = MeterConfig.of(node);
         this.store = store;
         this.scheduler = scheduler;

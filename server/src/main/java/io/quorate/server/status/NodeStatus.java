@@ -13,10 +13,10 @@ import java.util.Optional;
 public final class NodeStatus {
     private final NodeConfig config;
     private final List<StatusPart> parts;
-    private final Optional<NamespaceReport> namespace;
+    private final Optional<StatusFilter> filter;
 
-    NodeStatus(NodeConfig config, List<StatusPart> parts, Optional<NamespaceReport> namespace) {
-        this.namespace = namespace;
+    NodeStatus(NodeConfig config, List<StatusPart> parts, Optional<StatusFilter> filter) {
+        this.filter = filter;
         this.config = config;
         this.parts = parts;
     }
@@ -31,7 +31,7 @@ public final class NodeStatus {
                         .setStore(config.store())
                         .setVersion(Version.TEXT);
         parts.forEach(part -> part.addTo(status));
-        namespace.ifPresent(further -> further.adapt(status));
+        filter.ifPresent(last -> last.adapt(status));
         StatusNotes.explainConcerns(status);
         return status;
     }

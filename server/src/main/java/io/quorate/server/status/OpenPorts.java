@@ -88,7 +88,7 @@ public final class OpenPorts implements StatusPart {
     }
 
     /** The URL of the node's page; empty if it has none. */
-    Optional<String> page() {
+    public Optional<String> page() {
         return http.map(
                 address -> (config.httpTls() ? "https://" : "http://") + advertised(address));
     }

@@ -1,4 +1,4 @@
-package io.quorate.server.status;
+package io.quorate.server.observe;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Membership;
@@ -8,6 +8,9 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.InNamespace;
+import io.quorate.server.status.ConcernKind;
+import io.quorate.server.status.OpenPorts;
+import io.quorate.server.status.StatusFilter;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +21,7 @@ import java.util.Set;
  */
 @Singleton
 @InNamespace
-final class NamespaceReport {
+final class NamespaceReport implements StatusFilter {
 
     private static final Set<String> OF_THE_NODE =
             Set.of(ConcernKind.DISK_LOW.word(), ConcernKind.DISK_CHECK.word());
@@ -40,8 +43,8 @@ final class NamespaceReport {
                         .toString();
     }
 
-    /** Call it after all {@link StatusPart}s. */
-    void adapt(StatusReply.Builder status) {
+    @Override
+    public void adapt(StatusReply.Builder status) {
         status.setNamespaceName(name)
                 .clearDataBytes()
                 .setConfiguredEngine(status.getEngine())
