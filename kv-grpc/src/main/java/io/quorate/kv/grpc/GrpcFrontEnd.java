@@ -84,7 +84,12 @@ public final class GrpcFrontEnd implements PortHost {
     }
 
     /** Binds the context's address, and starts to serve an API. */
-    public static GrpcFrontEnd serve(FrontEndContext context, GrpcApi api) {
+    public static KvFrontEnd serve(FrontEndContext context, GrpcApi api) {
+        return serveAsHost(context, api);
+    }
+
+    /** As {@link #serve}, for an API that opens further ports. Internal. */
+    public static GrpcFrontEnd serveAsHost(FrontEndContext context, GrpcApi api) {
         return new GrpcFrontEnd(context, context.budget(), api);
     }
 
