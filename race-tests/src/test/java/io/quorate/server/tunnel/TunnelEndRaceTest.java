@@ -27,7 +27,9 @@ class TunnelEndRaceTest {
                 100,
                 () -> {
                     DeferringLock lock = new DeferringLock();
-                    TunnelEnd end = new TunnelEnd(1, lock, new Inbox.Total(), Optional.empty());
+                    TunnelEnd end =
+                            new TunnelEnd(
+                                    1, lock, new Inbox(new Inbox.Total(), 1), Optional.empty());
                     Recorder recorder = new Recorder();
                     end.start(recorder);
                     concurrently(

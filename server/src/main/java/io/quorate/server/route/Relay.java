@@ -61,6 +61,7 @@ final class Relay implements NodeService {
                         .build();
         return tunnels.open(
                 new Tunnels.Route(
+                        namespace.getId(),
                         destination.toByteString(),
                         () -> targets.of(namespace, protocol),
                         isAbandoned));

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.quorate.server.tunnel.v1.Frame;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,25 +16,42 @@ final class Inbox {
     static final class Total {
         static final long BYTES_MAX = 64 << 20;
 
+        /** Has no entry for a namespace that holds nothing. */
+        private final Map<Long, Long> byNamespace = new HashMap<>();
+
         private long bytes;
 
-        boolean isExceeded() {
-            return bytes > BYTES_MAX;
+        private void add(long namespace, long change) {
+            bytes += change;
+            byNamespace.merge(namespace, change, Long::sum);
+            byNamespace.remove(namespace, 0L);
+        }
+
+        private boolean isExceededBy(long namespace) {
+            return bytes > BYTES_MAX
+                    && byNamespace.getOrDefault(namespace, 0L) > BYTES_MAX / byNamespace.size();
         }
     }
 
     private final Total total;
+    private final long namespace;
     private final Deque<Frame> pieces = new ArrayDeque<>();
     private ByteString begun = ByteString.EMPTY;
     private int owed;
 
-    Inbox(Total total) {
+    Inbox(Total total, long namespace) {
         this.total = total;
+        this.namespace = namespace;
+    }
+
+    /** Whether the node holds too much, and this inbox's namespace more than an equal part. */
+    boolean isOverLimit() {
+        return total.isExceededBy(namespace);
     }
 
     void add(Frame piece) {
         pieces.add(piece);
-        total.bytes += Outbox.costOf(piece);
+        total.add(namespace, Outbox.costOf(piece));
     }
 
     boolean isEmpty() {
@@ -58,7 +77,7 @@ final class Inbox {
 
     private Frame remove() {
         Frame piece = pieces.remove();
-        total.bytes -= Outbox.costOf(piece);
+        total.add(namespace, -Outbox.costOf(piece));
         owed += Outbox.costOf(piece);
         return piece;
     }

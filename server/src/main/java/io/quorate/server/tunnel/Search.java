@@ -1,8 +1,8 @@
 package io.quorate.server.tunnel;
 
-import com.google.protobuf.ByteString;
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.server.tunnel.v1.Frame;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
@@ -25,8 +25,8 @@ final class Search {
         this.route = route;
     }
 
-    ByteString destination() {
-        return route.destination();
+    Frame.Builder opening() {
+        return Frame.newBuilder().setOpen(route.destination()).setNamespaceId(route.namespaceId());
     }
 
     boolean isAbandoned() {

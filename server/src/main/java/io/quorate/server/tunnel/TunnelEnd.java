@@ -23,7 +23,7 @@ final class TunnelEnd implements Tunnel {
 
     private final long id;
     private final DeferringLock lock;
-    private final Inbox.Total held;
+
     private final Inbox inbox;
     private final Outbox outbox = new Outbox();
 
@@ -52,11 +52,10 @@ final class TunnelEnd implements Tunnel {
     /** The call of the listener that the delivering thread makes next. */
     private Runnable event = () -> {};
 
-    TunnelEnd(long id, DeferringLock lock, Inbox.Total held, Optional<Search> search) {
+    TunnelEnd(long id, DeferringLock lock, Inbox inbox, Optional<Search> search) {
         this.id = id;
         this.lock = lock;
-        this.held = held;
-        this.inbox = new Inbox(held);
+        this.inbox = inbox;
         this.search = search;
         if (search.isEmpty()) {
             outbox.confirm();
@@ -143,7 +142,7 @@ final class TunnelEnd implements Tunnel {
         session = carrier;
         carrier.add(this);
         if (search.isPresent()) {
-            opening = frame().setOpen(search.get().destination()).build();
+            opening = search.get().opening().setTunnel(id).build();
             wake();
         }
     }
@@ -205,7 +204,7 @@ final class TunnelEnd implements Tunnel {
             // The other end may wait for credit before it reads what this one still has to send.
             inbox.discard();
             wake();
-        } else if (!isReading && held.isExceeded()) {
+        } else if (!isReading && inbox.isOverLimit()) {
             abort(KvErrorCode.OVERLOADED, "too many relayed messages wait to be read");
         } else {
             deliverSoon();

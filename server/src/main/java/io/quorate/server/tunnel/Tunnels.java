@@ -57,12 +57,16 @@ public final class Tunnels {
     /**
      * Where a tunnel leads. Its functions must not block, or call a tunnel.
      *
+     * @param namespaceId whose share of the unread messages the tunnel uses, at both ends
      * @param destination what the {@link Acceptor} gets
      * @param targets the nodes to try, in order
      * @param isAbandoned whether to break the tunnel off; it is polled
      */
     public record Route(
-            ByteString destination, Supplier<List<NodeId>> targets, BooleanSupplier isAbandoned) {}
+            long namespaceId,
+            ByteString destination,
+            Supplier<List<NodeId>> targets,
+            BooleanSupplier isAbandoned) {}
 
     private record Boot(NodeId node, long number) {}
 
@@ -92,7 +96,10 @@ public final class Tunnels {
     /** A tunnel to the first target that takes it. Nothing happens before its start. */
     public Tunnel open(Route route) {
         return new TunnelEnd(
-                lastTunnel.incrementAndGet(), lock, held, Optional.of(new Search(this, route)));
+                lastTunnel.incrementAndGet(),
+                lock,
+                new Inbox(held, route.namespaceId()),
+                Optional.of(new Search(this, route)));
     }
 
     Optional<Session> sessionTo(NodeId node) {
@@ -190,7 +197,12 @@ public final class Tunnels {
     }
 
     void accept(Session session, Frame open) {
-        TunnelEnd end = new TunnelEnd(open.getTunnel(), lock, held, Optional.empty());
+        TunnelEnd end =
+                new TunnelEnd(
+                        open.getTunnel(),
+                        lock,
+                        new Inbox(held, open.getNamespaceId()),
+                        Optional.empty());
         end.join(session);
         lock.defer(() -> offer(open.getOpen(), end));
     }

@@ -42,6 +42,9 @@ final class TestNetwork {
 
     long sentBytes;
 
+    /** The namespace of the tunnels that are opened next. */
+    long namespaceId = 1;
+
     private final Random random;
     private final Map<Integer, Long> boots = new HashMap<>();
 
@@ -85,6 +88,7 @@ final class TestNetwork {
                         nodes.get(1)
                                 .open(
                                         new Tunnels.Route(
+                                                namespaceId,
                                                 ByteString.copyFromUtf8(name),
                                                 () -> ids,
                                                 isAbandoned)));

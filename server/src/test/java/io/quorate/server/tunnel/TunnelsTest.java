@@ -206,7 +206,7 @@ class TunnelsTest {
     }
 
     @Test
-    void allTunnelsTogetherPutLittleIntoTheTransportAndKeepLittleUnread() {
+    void allTunnelsTogetherPutLittleIntoTheTransportAndEachNamespaceKeepsLittleUnread() {
         network.onAccept = end -> end.tunnel.setReading(false);
         Bytes window = Bytes.wrap(new byte[Outbox.WINDOW_BYTES]);
         long count = Inbox.Total.BYTES_MAX / window.size() + 10;
@@ -218,6 +218,12 @@ class TunnelsTest {
         network.time.advance(1_000);
         assertThat(network.accepted.stream().filter(end -> end.failure.isPresent()).count())
                 .isBetween(10L, 20L);
+
+        network.namespaceId++;
+        End quiet = network.open("of another namespace", 2);
+        quiet.tunnel.send(window);
+        network.time.advance(1_000);
+        assertThat(quiet.failure).isEmpty();
     }
 
     @Test
