@@ -137,6 +137,11 @@ public final class Gate {
                 && rights.redisLimits().map(RedisLimits::getAllDatabases).orElse(true);
     }
 
+    /** Whether a caller is here only to be refused, since its own namespace is not served. */
+    public boolean isOfAnotherNamespace(KvCaller caller) {
+        return users.callers().namesAnother(caller);
+    }
+
     Rights identify(KvCaller caller) {
         return users.callers().identify(caller);
     }

@@ -45,7 +45,8 @@ final class NativeMetering {
             KvMethod<?, ?> method,
             boolean forwards,
             KvService service) {
-        if (UNMETERED.contains(method)) {
+        // The meters would show the keys of another namespace to the users of this one.
+        if (UNMETERED.contains(method) || gate.isOfAnotherNamespace(caller)) {
             return service;
         }
         return new MeteredCalls(

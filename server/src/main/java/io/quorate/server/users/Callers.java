@@ -106,7 +106,8 @@ public final class Callers {
                 : identify(of(caller));
     }
 
-    boolean namesAnother(KvCaller caller) {
+    /** Whether a caller names another namespace than this one. */
+    public boolean namesAnother(KvCaller caller) {
         return caller.namespace().isPresent()
                 && !caller.namespace().get().equals(namespace().orElse(NamespaceRouter.DEFAULT));
     }

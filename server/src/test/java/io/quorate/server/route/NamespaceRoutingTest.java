@@ -29,6 +29,7 @@ import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.UserEditor;
+import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.kv.v1.DigestsRequest;
 import io.quorate.kv.v1.GetRequest;
 import io.quorate.kv.v1.RangeReply;
@@ -40,6 +41,7 @@ import io.quorate.kv.v1.WatchRequest;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.access.Gate;
+import io.quorate.server.meter.Meters;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.status.OpenPorts;
@@ -210,6 +212,9 @@ class NamespaceRoutingTest {
                                                             .replace(name, ""))
                                     .distinct())
                     .hasSize(1);
+            Meters ofDefault = namespaces.part(2, Meters.class);
+            assertThat(ofDefault.times((kind, how) -> how == RequestOutcome.REJECTED).count())
+                    .isZero();
 
             for (String protocol : List.of("grpc", "thrift")) {
                 String address = nodes.address(2, protocol);
