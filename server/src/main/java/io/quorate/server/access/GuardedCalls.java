@@ -1,6 +1,7 @@
 package io.quorate.server.access;
 
 import com.google.protobuf.Message;
+import io.quorate.admin.v1.ListNamespacesRequest;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -49,7 +50,7 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
     public <Q extends Message, A extends Message> CompletionStage<A> call(
             KvMethod<Q, A> method, Q request) {
         if (gate.current().isCurrent()
-                || (Gate.isAboutStatus(method, request) && !asksForKeys(request))) {
+                || (Gate.isAboutStatus(method, request) && !asksForNames(request))) {
             return checked(method, request);
         }
         CompletionStage<Void> confirmed =
@@ -59,8 +60,10 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
         return confirmed.thenCompose(now -> checked(method, request));
     }
 
-    private static boolean asksForKeys(Message request) {
-        return request instanceof TopRequest top && top.getWithKeys();
+    /** The names of keys and of namespaces are not as open as the status. */
+    private static boolean asksForNames(Message request) {
+        return request instanceof ListNamespacesRequest
+                || (request instanceof TopRequest top && top.getWithKeys());
     }
 
     /** The other calls concern only this node, whose users are as new as its data. */

@@ -225,9 +225,12 @@ class AccessTableTest {
         for (KvMethod<?, ?> method : methods(protocol)) {
             KvRole needed = TABLE.get(method.name());
             assertThat(needed).as("the role that " + method + " needs").isNotNull();
-            expected.put(
-                    method.name(),
-                    needed != null && role.includes(needed) ? DONE : "PERMISSION_DENIED");
+            boolean isTenant = role == KvRole.READ || role == KvRole.WRITE;
+            boolean isAllowed =
+                    needed != null
+                            && role.includes(needed)
+                            && !(isTenant && method == KvMethod.LIST_NAMESPACES);
+            expected.put(method.name(), isAllowed ? DONE : "PERMISSION_DENIED");
         }
         return expected;
     }

@@ -290,6 +290,9 @@ class GateTest {
         assertThat(service.call(KvMethod.TOP, TopRequest.newBuilder().setWithKeys(true).build()))
                 .isNotDone();
 
+        assertThat(service.call(KvMethod.LIST_NAMESPACES, KvMethod.LIST_NAMESPACES.request()))
+                .isNotDone();
+
         users[0] = new UserIndex(UserTable.newBuilder().setLoginRequired(true).build());
         confirmed.complete(null);
         assertThat(write).isCompletedExceptionally();
