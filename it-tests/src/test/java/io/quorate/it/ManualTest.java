@@ -53,7 +53,8 @@ class ManualTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
     /** Options of other programs that the pages name. */
-    private static final Set<String> OF_OTHERS = Set.of("--init", "--cacert", "--gen");
+    private static final Set<String> OF_OTHERS =
+            Set.of("--init", "--cacert", "--gen", "--user", "--etcd-servers");
 
     /** Pages with names that look like settings: packages, and keys of other programs. */
     private static final Set<String> NAMES_OF_OTHERS =
