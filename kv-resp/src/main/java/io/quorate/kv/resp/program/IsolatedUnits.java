@@ -35,6 +35,7 @@ final class IsolatedUnits {
 
     private final ProgramContext context;
     private final UnitLimits limits;
+    private final HeapTurn turn;
     private final CommandTable<DataCommand> commands;
     private final int version;
     private final Fields in;
@@ -50,8 +51,10 @@ final class IsolatedUnits {
             int version,
             CommandTable<DataCommand> commands,
             @Nullable CallLimits call,
+            HeapTurn turn,
             Bytes units) {
         this.limits = UnitLimits.of(call, context.isQuery());
+        this.turn = turn;
         this.version = version;
         this.context = context;
         this.commands = commands;
@@ -60,7 +63,7 @@ final class IsolatedUnits {
     }
 
     List<UnitResult> run() {
-        UnitBudget budget = new UnitBudget(context.work(), limits);
+        UnitBudget budget = new UnitBudget(context.work(), limits, turn);
         Interpreter interpreter = interpreter(budget);
         boolean isLast;
         do {
@@ -138,7 +141,7 @@ final class IsolatedUnits {
     private List<UnitResult> withoutLastUnit(UnitResult ofLast) {
         context.discardChanges();
         results.clear();
-        UnitBudget budget = new UnitBudget(context.work(), limits);
+        UnitBudget budget = new UnitBudget(context.work(), limits, turn);
         Interpreter interpreter = interpreter(budget);
         for (Unit unit : units.subList(0, units.size() - 1)) {
             results.add(run(unit, interpreter, budget));

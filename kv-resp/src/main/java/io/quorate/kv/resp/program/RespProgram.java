@@ -87,6 +87,10 @@ public final class RespProgram implements BatchProgram {
 
     @Override
     public Bytes run(ProgramContext context, List<Bytes> arguments) {
+        return run(context, arguments, !context.isQuery());
+    }
+
+    private Bytes run(ProgramContext context, List<Bytes> arguments, boolean isApplied) {
         Fields.require(arguments.size() == 1 || (arguments.size() == 2 && takesLimits()));
         CallLimits limits = null;
         if (takesLimits()) {
@@ -97,7 +101,9 @@ public final class RespProgram implements BatchProgram {
             context.limitChanges(limits);
         }
         Bytes units = arguments.get(arguments.size() - 1);
-        return UnitResult.encode(version.run(context, commands, limits, units));
+        try (HeapTurn turn = isApplied ? HeapTurn.ofCommand(limits) : HeapTurn.ofRead(limits)) {
+            return UnitResult.encode(version.run(context, commands, limits, turn, units));
+        }
     }
 
     @Override
@@ -132,7 +138,7 @@ public final class RespProgram implements BatchProgram {
     @Override
     public Growth tryOut(ProgramContext context, List<Bytes> arguments) {
         AddingCommands adding = new AddingCommands();
-        new RespProgram(version, adding.replaceIn(commands)).run(context, arguments);
+        new RespProgram(version, adding.replaceIn(commands)).run(context, arguments, false);
         return adding.growth();
     }
 

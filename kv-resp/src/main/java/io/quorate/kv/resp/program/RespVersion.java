@@ -76,6 +76,7 @@ enum RespVersion {
                 ProgramContext context,
                 CommandTable<DataCommand> commands,
                 @Nullable CallLimits limits,
+                HeapTurn turn,
                 Bytes units) {
             Budget budget = new CallBudget();
             Interpreter interpreter =
@@ -163,7 +164,8 @@ enum RespVersion {
             ProgramContext context,
             CommandTable<DataCommand> commands,
             @Nullable CallLimits limits,
+            HeapTurn turn,
             Bytes units) {
-        return new IsolatedUnits(context, number(), commands, limits, units).run();
+        return new IsolatedUnits(context, number(), commands, limits, turn, units).run();
     }
 }

@@ -41,6 +41,7 @@ public final class UnitBudget implements Budget {
 
     private final Work work;
     private final UnitLimits ordinary;
+    private final HeapTurn turn;
     private final long firstStep;
 
     /**
@@ -58,10 +59,11 @@ public final class UnitBudget implements Budget {
     private @Nullable LongConsumer roomOfScript;
 
     public UnitBudget(Work work) {
-        this(work, UnitLimits.FIXED);
+        this(work, UnitLimits.FIXED, HeapTurn.ofCommand(null));
     }
 
-    UnitBudget(Work work, UnitLimits ordinary) {
+    UnitBudget(Work work, UnitLimits ordinary, HeapTurn turn) {
+        this.turn = turn;
         this.work = work;
         this.ordinary = ordinary;
         this.limits = ordinary;
@@ -116,6 +118,7 @@ public final class UnitBudget implements Budget {
         spend((limits.call() == null ? CHANGE_STEPS : BOUNDED_CHANGE_STEPS) + bytes);
         valueBytes += bytes;
         changes++;
+        turn.await(valueBytes + KEY_BYTES * changes);
     }
 
     @Override
@@ -141,12 +144,19 @@ public final class UnitBudget implements Budget {
             throw limits.replyTooLarge();
         }
         requireRoomInScript(bytes);
+        turn.await(unitBytes + bytes);
     }
 
     @Override
     public void checkMemory(long elements, long stringBytes) {
         Budget.super.checkMemory(elements, stringBytes);
         requireRoomInScript(elements * ELEMENT_BYTES + stringBytes);
+        turn.await(elements * ELEMENT_BYTES + stringBytes);
+    }
+
+    @Override
+    public void awaitHeap(long bytes) {
+        turn.await(bytes);
     }
 
     @Override

@@ -80,4 +80,7 @@ public interface Budget {
             throw limits().tooManyElements();
         }
     }
+
+    /** May wait for other runs before a script takes this much heap. It affects no result. */
+    default void awaitHeap(long bytes) {}
 }

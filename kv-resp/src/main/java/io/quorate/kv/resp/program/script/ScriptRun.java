@@ -92,6 +92,7 @@ final class ScriptRun {
         db.budget().spend(steps);
         if (limits.call() != null) {
             checkOwnWork(steps, limits.call());
+            db.budget().awaitHeap(budget.usedBytes());
         } else if (budget.usedBytes() > SMALL_BYTES_MAX
                 && db.all().context().isQuery()
                 && !LARGE_READER.isHeldByCurrentThread()) {
