@@ -77,6 +77,7 @@ final class Spool {
         Spool spool = new Spool(folder, storage, space);
         String[] names = Objects.requireNonNullElse(folder.toFile().list(), new String[0]);
         Stream.of(names).filter(NAME.asMatchPredicate()).sorted().forEach(spool::recover);
+        space.share(spool);
         return spool;
     }
 
@@ -135,7 +136,12 @@ final class Spool {
      *
      * @param after the replica's position before them
      */
-    synchronized void append(long after, List<LoggedCommand> records) {
+    void append(long after, List<LoggedCommand> records) {
+        record(after, records);
+        space.shrink();
+    }
+
+    private synchronized void record(long after, List<LoggedCommand> records) {
         if (isClosed || records.isEmpty()) {
             return;
         }
@@ -151,9 +157,15 @@ final class Spool {
             drop(files.peekLast(), e.toString());
             continueAt(records.get(records.size() - 1).position());
         }
-        while (!files.isEmpty() && space.isExceeded()) {
-            drop(files.getFirst(), "there is no more room for them");
+    }
+
+    /** Drops the oldest file. Returns false if there is none. */
+    synchronized boolean dropOldest() {
+        if (files.isEmpty()) {
+            return false;
         }
+        drop(files.getFirst(), "there is no more room for them");
+        return true;
     }
 
     private void rewindTo(long position) {
@@ -345,5 +357,6 @@ final class Spool {
         isClosed = true;
         files.clear();
         count(-bytes.get());
+        space.leave(this);
     }
 }

@@ -1,6 +1,9 @@
 package io.quorate.backup.schedule;
 
 import io.quorate.backup.archive.Archive;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -16,6 +19,7 @@ final class SpoolSpace {
     private final LongSupplier spareBytes;
     private final LongSupplier nanoTime;
     private final AtomicLong used = new AtomicLong();
+    private final Set<Spool> spools = new CopyOnWriteArraySet<>();
 
     private volatile long nextCheckNanos;
     private volatile long lastSpareBytes;
@@ -28,6 +32,29 @@ final class SpoolSpace {
         this.spareBytes = spareBytes;
         this.nanoTime = nanoTime;
         this.nextCheckNanos = nanoTime.getAsLong();
+    }
+
+    void share(Spool spool) {
+        spools.add(spool);
+    }
+
+    void leave(Spool spool) {
+        spools.remove(spool);
+    }
+
+    /**
+     * Drops commands while the spools are too large, always from the largest, so that a busy group
+     * causes no gap in the backups of a quiet one. The caller holds no spool's lock.
+     */
+    void shrink() {
+        boolean hasDropped = true;
+        while (hasDropped && isExceeded()) {
+            hasDropped =
+                    spools.stream()
+                            .max(Comparator.comparingLong(Spool::bytes))
+                            .map(Spool::dropOldest)
+                            .orElse(false);
+        }
     }
 
     void add(long bytes) {
@@ -43,7 +70,7 @@ final class SpoolSpace {
      * Whether the spools must shrink. They leave as much space spare as they take, so that they
      * give way long before the disk is low.
      */
-    boolean isExceeded() {
+    private boolean isExceeded() {
         return used.get() > Math.min(bytesMax, spareBytes());
     }
 
