@@ -9,7 +9,6 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.api.support.OpenParts;
 import io.quorate.kv.KvCommandCodec;
-import io.quorate.kv.program.Programs;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.BackupOrigin;
@@ -202,7 +201,7 @@ public final class NodeBackups implements AutoCloseable {
         private final Optional<HistoryGate> gate;
         private final Digests digests;
         private final DestructiveRequests destructive =
-                new DestructiveRequests(Programs.onClassPath());
+                new DestructiveRequests(store.programs().available());
         private final Clocks time = clocks.get();
 
         /** Outlasts the namespace's deletion, after which its last commands are uploaded. */

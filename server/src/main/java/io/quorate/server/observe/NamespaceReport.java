@@ -12,6 +12,8 @@ import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.StatusFilter;
 import jakarta.inject.Singleton;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
@@ -29,18 +31,13 @@ final class NamespaceReport implements StatusFilter {
     private final String name;
     private final ConsensusEngine cluster;
     private final OpenPorts ports;
-    private final String nodeFolder;
+    private final Path nodeFolder;
 
     NamespaceReport(NamespaceHome home) {
         this.name = home.name();
         this.cluster = home.node().getBean(ConsensusEngine.class);
         this.ports = home.node().getBean(OpenPorts.class);
-        this.nodeFolder =
-                home.node()
-                        .getBean(NodeConfig.class)
-                        .dataDirectory()
-                        .resolve(NodeConfig.NAMESPACES_FOLDER)
-                        .toString();
+        this.nodeFolder = home.node().getBean(NodeConfig.class).dataDirectory();
     }
 
     @Override
@@ -62,17 +59,21 @@ final class NamespaceReport implements StatusFilter {
                         .map(this::named)
                         .toList();
         status.clearConcerns().addAllConcerns(own);
+        if (status.hasBackup()) {
+            status.getBackupBuilder().setProblem(withoutPaths(status.getBackup().getProblem()));
+        }
     }
 
     private ConcernStatus named(ConcernStatus concern) {
         String problem = withoutPaths(concern.getProblem());
         String mention = "namespace " + name;
         return concern.toBuilder()
+                .setRemedy(withoutPaths(concern.getRemedy()))
                 .setProblem(problem.contains(mention) ? problem : "in " + mention + ", " + problem)
                 .build();
     }
 
     private String withoutPaths(String text) {
-        return text.replace(nodeFolder, NodeConfig.NAMESPACES_FOLDER);
+        return text.replace(nodeFolder + File.separator, "");
     }
 }
