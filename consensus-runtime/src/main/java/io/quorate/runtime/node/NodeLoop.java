@@ -153,7 +153,9 @@ final class NodeLoop {
     }
 
     private void warnIfClosed(int group) {
+        // The owner of a nested node reports the replicas that it cannot open.
         if (opening.isDone()
+                && !(node.transport() instanceof NestedTransport)
                 && node.catalog().contents().get(group) != null
                 && !hasWarned.getAndSet(true)) {
             LOG.warn(

@@ -127,7 +127,23 @@ final class PortSharer implements FrontEndOpener, NodeService {
         boolean hasLeft =
                 entry.getPhase() == Namespace.Phase.SETTLED
                         && !entry.getNodesList().contains(self.value());
-        return entry.getReady() && !hasLeft && members.voters().contains(self);
+        return entry.getReady()
+                && !hasLeft
+                && members.voters().contains(self)
+                && !isAloneByMistake(entry, members);
+    }
+
+    /**
+     * Whether a sole voter lacks members that its group has had, as an old copy of its folder may.
+     * It needs no peer to decide, so none would stop it in time.
+     */
+    private static boolean isAloneByMistake(Namespace entry, Membership members) {
+        return members.voters().size() == 1
+                && entry.getNodesList().stream()
+                        .anyMatch(
+                                node ->
+                                        !entry.getJoiningList().contains(node)
+                                                && !members.voters().contains(NodeId.of(node)));
     }
 
     private long switchClients() {

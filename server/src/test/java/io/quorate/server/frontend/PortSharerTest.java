@@ -35,6 +35,17 @@ class PortSharerTest {
         assertThat(inService(entry.setPhase(Namespace.Phase.SETTLED))).containsExactly(2);
     }
 
+    @Test
+    void aSoleVoterServesOnlyWhileAllOtherNodesAreJoining() {
+        Membership alone = new Membership(0, List.of(member(1, Member.Role.VOTER)));
+        Namespace.Builder entry =
+                Namespace.newBuilder().addAllNodes(List.of(1, 2, 3)).setReady(true);
+
+        assertThat(PortSharer.isInService(entry.build(), NodeId.of(1), alone)).isFalse();
+        entry.addAllJoining(List.of(2, 3));
+        assertThat(PortSharer.isInService(entry.build(), NodeId.of(1), alone)).isTrue();
+    }
+
     private static List<Integer> inService(Namespace.Builder entry) {
         return Stream.of(1, 2, 3, 4)
                 .filter(node -> PortSharer.isInService(entry.build(), NodeId.of(node), MEMBERS))

@@ -6,6 +6,7 @@ import io.quorate.server.catalog.Catalog;
 import io.quorate.server.catalog.OpenNamespaces;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Creates and moves the namespaces of {@link TestNodes} by editing their catalog. */
 public final class TestNamespaces {
@@ -59,6 +60,14 @@ public final class TestNamespaces {
                 name,
                 namespace ->
                         namespace
+                                .addAllJoining(
+                                        Stream.of(replicas)
+                                                .filter(
+                                                        node ->
+                                                                !namespace
+                                                                        .getNodesList()
+                                                                        .contains(node))
+                                                .toList())
                                 .clearNodes()
                                 .addAllNodes(List.of(replicas))
                                 .setPhase(Namespace.Phase.MOVING));
