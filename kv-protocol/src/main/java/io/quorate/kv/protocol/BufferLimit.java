@@ -84,7 +84,7 @@ public final class BufferLimit {
     }
 
     /** See {@link ClientBudget#ofNamespace}. Internal. */
-public BufferLimit ofNamespace(String name) {
+    public BufferLimit ofNamespace(String name) {
         return node.namespaces.computeIfAbsent(name, absent -> new BufferLimit(node));
     }
 
