@@ -217,6 +217,9 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <protocVersion>${protobuf.version}</protocVersion>
+          <importPaths>
+            <importPath>${project.basedir}/../admin-protocol/src/main/protobuf</importPath>
+          </importPaths>
         </configuration>
         <executions>
           <execution>
