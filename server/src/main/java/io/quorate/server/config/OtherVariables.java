@@ -30,6 +30,7 @@ final class OtherVariables {
                     "QUORATE_HOME",
                     "QUORATE_ENDPOINTS",
                     "QUORATE_DIR",
+                    "QUORATE_NAMESPACE",
                     "QUORATE_TOKEN",
                     "QUORATE_TOKEN_FILE");
 

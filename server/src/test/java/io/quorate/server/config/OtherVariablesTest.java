@@ -17,7 +17,7 @@ class OtherVariablesTest {
 
     /** A script passes its variables on to the command that it runs. */
     @Test
-    void variablesOfTheScriptsAreNoMistakes() throws IOException {
+    void variablesOfTheScriptsAndTheManualAreNoMistakes() throws IOException {
         Set<String> names = new TreeSet<>();
         for (String script :
                 List.of(
@@ -30,6 +30,11 @@ class OtherVariablesTest {
                     .forEach(found -> names.add(found.group()));
         }
         assertThat(names).contains("QUORATE_LIB", "QUORATE_PLUGINS");
+        Files.readAllLines(ROOT.resolve("docs/COMMANDS.md")).stream()
+                .filter(line -> line.startsWith("| `QUORATE_"))
+                .flatMap(row -> Pattern.compile("QUORATE_[A-Z_]+").matcher(row).results())
+                .forEach(found -> names.add(found.group()));
+        assertThat(names).contains("QUORATE_NAMESPACE");
         names.addAll(List.of("QUORATE_ENDPOINTS", "QUORATE_DIR"));
         assertThat(names).noneMatch(name -> OtherVariables.isMistake(name, "x", Set.of()));
     }
