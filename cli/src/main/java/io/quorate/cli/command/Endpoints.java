@@ -117,7 +117,7 @@ public final class Endpoints {
                         || (option != null && InheritedOptions.isUnused(invoked, option));
         if (isIgnored && namespace().isPresent()) {
             throw new UsageException(
-                    "'%s' is not for one namespace, but %s names %s: nothing was done"
+                    "'%s' is not for one namespace, but %s names %s: nothing was done; repeat it without that"
                             .formatted(
                                     invoked.name(),
                                     effective().options.namespaceSource(),

@@ -106,7 +106,7 @@ final class NamespaceCreateCommand extends NamespaceCommand {
             NamespaceClient client, NamespaceOverview before, CreateNamespaceRequest request) {
         Namespace created = client.calls().create(request);
         err().println(
-                        "created namespace "
+                        (created.hasRestore() ? "restoring namespace " : "created namespace ")
                                 + name
                                 + " on "
                                 + NamespaceText.nodes(created.getNodesList()));

@@ -2,6 +2,7 @@ package io.quorate.server.writable;
 
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.FullQuota;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.WriteObstacle;
@@ -91,7 +92,9 @@ public final class WriteRoute {
                             new WriteObstacle(
                                     WriteObstacle.Kind.DISK_FULL,
                                     why.getMessage(),
-                                    "enlarge the disks, or delete other files on them"));
+                                    FullQuota.caused(why)
+                                            ? "delete some of its keys, or raise its quota"
+                                            : "enlarge the disks, or delete other files on them"));
             default ->
                     suspected(
                             new WriteObstacle(
