@@ -125,4 +125,7 @@ public class StubEtcdStore implements EtcdStore {
     public void close() {
         throw new UnsupportedOperationException();
     }
+
+    @Override
+    public void wake() {}
 }
