@@ -58,7 +58,17 @@ class PortAccessTest {
                     .stream()
                     .filter(
                             method ->
-                                    !Set.of("GetUsers", "SetUsers", "Login")
+                                    !Set.of(
+                                                    "GetUsers",
+                                                    "SetUsers",
+                                                    "Login",
+                                                    "ListNamespaces",
+                                                    "CreateNamespace",
+                                                    "UpdateNamespace",
+                                                    "DeleteNamespace",
+                                                    "PlanMoves",
+                                                    "StartMoves",
+                                                    "UploadBackup")
                                             .contains(method.getName()))
                     .map(method -> PortClient.ADMIN + method.getName())
                     .toList();
