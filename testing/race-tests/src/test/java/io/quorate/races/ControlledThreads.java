@@ -72,6 +72,7 @@ final class ControlledThreads extends ManagedStrategy {
 
     ControlledThreads(LambdaRunner<?> runner, ManagedStrategySettings settings) {
         super(runner, settings, false, CODE);
+        ThreadList.installIn(getThreadScheduler());
     }
 
     /** Chooses the schedule of the following runs, with what the last run has shown. */
