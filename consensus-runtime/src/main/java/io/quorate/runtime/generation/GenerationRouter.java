@@ -141,10 +141,10 @@ final class GenerationRouter implements EnvelopeListener {
     private static final class Route {
         private final EnvelopeListener listener;
 
-        /**
-         * Deliveries hold the read lock; {@link #close} takes the write lock and never releases it.
-         */
+        /** Deliveries hold the read lock, and {@link #close} the write lock. */
         private final StampedLock lock = new StampedLock();
+
+        private boolean isClosed;
 
         Route(EnvelopeListener listener) {
             this.listener = listener;
@@ -154,7 +154,9 @@ final class GenerationRouter implements EnvelopeListener {
             long stamp = lock.tryReadLock();
             if (stamp != 0) {
                 try {
-                    listener.onEnvelope(channel, envelope, presented);
+                    if (!isClosed) {
+                        listener.onEnvelope(channel, envelope, presented);
+                    }
                 } finally {
                     lock.unlockRead(stamp);
                 }
@@ -162,7 +164,9 @@ final class GenerationRouter implements EnvelopeListener {
         }
 
         void close() {
-            lock.asWriteLock().lock();
+            long stamp = lock.writeLock();
+            isClosed = true;
+            lock.unlockWrite(stamp);
         }
     }
 
