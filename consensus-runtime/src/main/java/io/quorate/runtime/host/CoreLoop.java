@@ -442,6 +442,7 @@ final class CoreLoop<M> implements Loop<M> {
         if (effects.membership != null) {
             context.transport().updatePeers(effects.membership.members());
         }
+        board.beforeOutcomes(effects);
         requests.execute(effects.requestEffects, effects.leasesEnd);
         effects.loads.forEach(log::load);
         snapshots.flush(log.bytes());

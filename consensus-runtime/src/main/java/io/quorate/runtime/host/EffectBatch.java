@@ -45,6 +45,7 @@ final class EffectBatch<M> implements Effects<M> {
     @Nullable Membership membership;
     long releaseBelow;
     boolean leasesEnd;
+    boolean completesOperation;
     boolean snapshotWanted;
     private boolean offerAccepted;
 
@@ -70,6 +71,7 @@ final class EffectBatch<M> implements Effects<M> {
         membership = null;
         releaseBelow = 0;
         leasesEnd = false;
+        completesOperation = false;
         snapshotWanted = false;
         offering = false;
         lastLsn = lastLsnOfLog;
@@ -150,6 +152,7 @@ final class EffectBatch<M> implements Effects<M> {
     @Override
     public void complete(long id) {
         requestEffects.add(new RequestEffect.Completed(id));
+        completesOperation = true;
     }
 
     @Override

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Publishes a replica's health, status, explanation and events. Written on the loop lane, and read
  * by any thread. The core's status is polled at most once a millisecond, except after a batch of
- * the core's inputs that contains a tick or produces an event, and while the replica is asleep.
+ * the core's inputs that contains a tick, produces an event or completes an operation, and while
+ * the replica is asleep.
  */
 final class StatusBoard {
 
@@ -116,6 +117,13 @@ final class StatusBoard {
     /** Forces the next {@link #refresh} to poll the core. */
     void invalidate() {
         statusNanos = clock.nanoTime() - STATUS_AGE_NANOS;
+    }
+
+    /** Lets whoever awaits a transfer or a change of members find its result in the status. */
+    void beforeOutcomes(EffectBatch effects) {
+        if (effects.completesOperation) {
+            refresh(true);
+        }
     }
 
     /**
