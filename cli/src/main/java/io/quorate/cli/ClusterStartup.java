@@ -5,7 +5,6 @@ import io.quorate.cli.local.Deadline;
 import io.quorate.cli.local.ServerOutput;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.health.NodeHealth;
-import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.status.ConcernKind;
@@ -31,7 +30,6 @@ final class ClusterStartup {
 
     private final LocalCluster cluster;
     private final Map<NodeId, ProcessHandle> running;
-    private final List<NodeId> started;
     private final TreeMap<NodeId, String> failed;
     private final TreeMap<NodeId, String> waiting = new TreeMap<>();
     private final Set<NodeId> notAdded = new TreeSet<>();
@@ -44,17 +42,14 @@ final class ClusterStartup {
 
     /**
      * @param running the processes that {@code quorate up} manages
-     * @param started the nodes that were started just now, and so have the present config
      * @param failed the reason for each node that cannot take part; this class adds to it
      */
     ClusterStartup(
             LocalCluster cluster,
             Map<NodeId, ProcessHandle> running,
-            List<NodeId> started,
             TreeMap<NodeId, String> failed) {
         this.cluster = cluster;
         this.running = running;
-        this.started = started;
         this.failed = failed;
     }
 
@@ -169,25 +164,9 @@ final class ClusterStartup {
                 waiting.put(node, reply.getExplanation());
             } else if (!isAcknowledged(reply)) {
                 waiting.put(node, "no other node has acknowledged its start yet");
-            } else if (started.contains(node)) {
-                closedPort(node, reply)
-                        .ifPresent(
-                                protocol ->
-                                        waiting.put(
-                                                node,
-                                                "its port for " + protocol + " is not open yet"));
             }
         }
         return leader.map(reply -> NodeId.of(reply.getNode()));
-    }
-
-    /** A protocol that a node is yet to serve. It opens the port for its status first. */
-    private Optional<String> closedPort(NodeId node, StatusReply reply) {
-        List<String> open =
-                reply.getFrontEndsList().stream().map(FrontEndStatus::getProtocol).toList();
-        return cluster.furtherProtocols(node).stream()
-                .filter(protocol -> !open.contains(protocol))
-                .findFirst();
     }
 
     /**

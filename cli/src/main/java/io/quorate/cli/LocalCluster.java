@@ -17,7 +17,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** A cluster of background processes on this machine: its folder, and the config in it. */
@@ -52,11 +51,6 @@ record LocalCluster(ClusterFolder folder, Config config) {
 
     String endpoint(NodeId node) {
         return endpoints().getOrDefault(node, "");
-    }
-
-    /** The protocols besides the main one that the config has a node serve. */
-    Set<String> furtherProtocols(NodeId node) {
-        return NodeConfigs.of(config, node).frontEnds().keySet();
     }
 
     /** A client of one node, with the credentials that this node uses to call the others. */

@@ -141,7 +141,7 @@ final class UpCommand extends JsonCommand {
         List<NodeId> absent = findAbsent(cluster, exited);
         try {
             absent.forEach(node -> start(cluster.folder(), node, exited));
-            ClusterStartup startup = new ClusterStartup(cluster, running, started, problems);
+            ClusterStartup startup = new ClusterStartup(cluster, running, problems);
             NodeId leader = startup.await(timeout);
             stop(cluster.folder(), started.stream().filter(problems::containsKey).toList());
             report(toJson(cluster, leader), () -> print(cluster, leader));

@@ -1,11 +1,9 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.api.NodeId;
 import io.quorate.cli.local.ClusterFolder;
-import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfigs;
 import io.quorate.server.node.BreakingStorageProvider;
 import io.quorate.server.node.Node;
@@ -15,11 +13,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,27 +56,6 @@ class UpCommandTest {
                 Path.of(folder, "quorate.toml"),
                 TestNodes.SMALL_SEGMENTS,
                 StandardOpenOption.APPEND);
-    }
-
-    @Test
-    void upWaitsForAllPortsOfANodeThatItHasStarted() throws IOException {
-        init(1, "memory");
-        startUnmanaged(1);
-        ClusterFolder files = new ClusterFolder(Path.of(folder));
-        List<String> withThrift = List.of("server.thrift_listen=localhost:0");
-        LocalCluster cluster =
-                new LocalCluster(
-                        files, new ConfigReader().read(files.config(), Map.of(), withThrift));
-
-        assertThat(waitingOnceLed(cluster, List.of(NodeId.of(1))))
-                .containsValue("its port for thrift is not open yet");
-        assertThat(waitingOnceLed(cluster, List.of())).isEmpty();
-    }
-
-    private static Map<NodeId, String> waitingOnceLed(LocalCluster cluster, List<NodeId> started) {
-        ClusterStartup startup = new ClusterStartup(cluster, Map.of(), started, new TreeMap<>());
-        TestNodes.await(() -> catchThrowable(() -> startup.await(Duration.ZERO)) == null);
-        return startup.waiting();
     }
 
     /** The steps share one cluster, since each start of a process takes seconds. */

@@ -96,12 +96,6 @@ public final class FrontEnds implements NodeService {
         CallPaths.CallPath path = paths.create(main, main);
         group.peerForwarding()
                 .serve(new PeerForwarding.Services(path.local(), path.batches(), path.dryRuns()));
-        open(
-                ClientProtocols.MAIN,
-                config.clientAddress(),
-                path,
-                administration.map(calls -> opener.administration(calls, main)));
-        peers.setOwnClientAddress(ports.advertised(ports.clientAddress()));
         config.frontEnds()
                 .forEach(
                         (protocol, configured) ->
@@ -110,6 +104,13 @@ public final class FrontEnds implements NodeService {
                                         configured.listen(),
                                         paths.create(addressesOf(protocol), main),
                                         Optional.empty()));
+        // Last, so that a node that reports its status serves all its protocols.
+        open(
+                ClientProtocols.MAIN,
+                config.clientAddress(),
+                path,
+                administration.map(calls -> opener.administration(calls, main)));
+        peers.setOwnClientAddress(ports.advertised(ports.clientAddress()));
         peers.setOwnFrontEnds(new OwnAddresses(config, ports).byProtocol());
         health.start();
     }

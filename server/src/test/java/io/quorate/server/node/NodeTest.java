@@ -255,6 +255,21 @@ class NodeTest {
         }
     }
 
+    /** Both ports are taken, so the error names the one that the node opens first. */
+    @Test
+    void nodeOpensItsMainPortLast() throws Exception {
+        try (TestNodes running = TestNodes.replicated(directory, 1);
+                TestNodes second = TestNodes.standalone(directory, "memory")) {
+            String thrift = running.address(1, "thrift");
+            String[] taken = {
+                "server.listen=" + running.address(1), "server.thrift_listen=" + thrift
+            };
+            second.stop(1);
+
+            assertThatThrownBy(() -> second.start(1, taken)).hasMessageContaining(thrift);
+        }
+    }
+
     @Test
     void nodeWhosePortIsTakenReportsItAndLeavesNothingRunning() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 1);

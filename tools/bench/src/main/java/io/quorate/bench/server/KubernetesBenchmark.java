@@ -19,8 +19,6 @@ import io.quorate.kv.protocol.traffic.Traffic;
 import io.quorate.kv.protocol.traffic.TrafficPlan;
 import io.quorate.kv.protocol.traffic.TrafficProvider;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,19 +66,7 @@ final class KubernetesBenchmark {
             ServerCluster servers = options.startCluster(parts, closer);
             List<HostPort> nodes =
                     servers.clientAddresses("etcd").stream().map(HostPort::parse).toList();
-            // A node opens this port after the one at which it has responded.
-            for (HostPort node : nodes) {
-                servers.cluster().await("etcd's API at " + node, () -> accepts(node));
-            }
             return measure(parts.toString(), nodes, servers.cluster().pids());
-        }
-    }
-
-    private static boolean accepts(HostPort node) {
-        try (Socket socket = new Socket(InetAddress.getAllByName(node.host())[0], node.port())) {
-            return socket.isConnected();
-        } catch (IOException e) {
-            return false;
         }
     }
 
