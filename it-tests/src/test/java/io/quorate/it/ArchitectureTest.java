@@ -53,6 +53,8 @@ class ArchitectureTest {
                 outside(
                         "io.quorate.api..",
                         "java..",
+                        "javax.crypto.spec",
+                        "javax.net.ssl",
                         "javax.security.auth.x500",
                         "org.jspecify.."));
     }

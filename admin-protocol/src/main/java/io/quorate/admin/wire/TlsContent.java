@@ -2,11 +2,11 @@ package io.quorate.admin.wire;
 
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.PemFiles;
+import io.quorate.api.support.TlsKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -15,9 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -28,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * session is resumed across a change of the files. Thread-safe.
  */
 public final class TlsContent {
-
-    private static final char[] NO_PASSWORD = {};
 
     /** The extended key usages {@code clientAuth} and {@code anyExtendedKeyUsage}. */
     private static final List<String> CLIENT_USAGES = List.of("1.3.6.1.5.5.7.3.2", "2.5.29.37.0");
@@ -73,20 +69,7 @@ public final class TlsContent {
 
     private KeyManager[] keyManagers(Path certificate, Path key)
             throws GeneralSecurityException, IOException {
-        PrivateKey secret = PemFiles.key(key, chain.get(0), certificate);
-        KeyStore store = empty();
-        // The store never leaves memory, so the default of 10,000 rounds would only waste time.
-        store.setEntry(
-                "own",
-                new KeyStore.PrivateKeyEntry(secret, chain.toArray(new Certificate[0])),
-                new KeyStore.PasswordProtection(
-                        NO_PASSWORD,
-                        "PBEWithHmacSHA256AndAES_256",
-                        new PBEParameterSpec(new byte[16], 1)));
-        KeyManagerFactory factory =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, NO_PASSWORD);
-        return factory.getKeyManagers();
+        return TlsKeys.managersOf(PemFiles.key(key, chain.get(0), certificate), chain);
     }
 
     private static TrustManager[] trustManagers(Optional<List<X509Certificate>> authorities)
@@ -97,18 +80,13 @@ public final class TlsContent {
             factory.init((KeyStore) null);
             return factory.getTrustManagers();
         }
-        KeyStore store = empty();
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
         for (Certificate authority : authorities.get()) {
             store.setCertificateEntry("authority-" + store.size(), authority);
         }
         factory.init(store);
         return factory.getTrustManagers();
-    }
-
-    private static KeyStore empty() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        return store;
     }
 
     private static IllegalArgumentException setupFailed(Exception why) {

@@ -3,18 +3,15 @@ package io.quorate.transport.thrift;
 import io.quorate.api.CertificateIdentity;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.HostPort;
+import io.quorate.api.support.TlsKeys;
 import io.quorate.transport.net.TlsFiles;
 import io.quorate.transport.net.TlsMaterial;
 import io.quorate.transport.net.TlsReload;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.crypto.spec.PBEParameterSpec;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -32,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class Tls {
 
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-    private static final char[] NO_PASSWORD = {};
 
     private final boolean checksHostName;
     private final AtomicReference<@Nullable SSLContext> context = new AtomicReference<>();
@@ -93,21 +89,11 @@ final class Tls {
 
     private static SSLContext context(TlsMaterial material)
             throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        Certificate[] chain = material.chain().toArray(new Certificate[0]);
-        // The store stays in memory and has no password, so many rounds of hashing protect nothing.
-        PBEParameterSpec oneRound = new PBEParameterSpec(new byte[16], 1);
-        store.setEntry(
-                "node",
-                new KeyStore.PrivateKeyEntry(material.key(), chain),
-                new KeyStore.PasswordProtection(
-                        NO_PASSWORD, "PBEWithHmacSHA256AndAES_128", oneRound));
-        KeyManagerFactory keys =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, NO_PASSWORD);
         SSLContext created = SSLContext.getInstance("TLS");
-        created.init(keys.getKeyManagers(), new TrustManager[] {material.trustManager()}, null);
+        created.init(
+                TlsKeys.managersOf(material.key(), material.chain()),
+                new TrustManager[] {material.trustManager()},
+                null);
         return created;
     }
 }
