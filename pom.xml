@@ -801,7 +801,6 @@
                 <version>${googlejavaformat.version}</version>
                 <style>AOSP</style>
               </googleJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
         </plugin>
