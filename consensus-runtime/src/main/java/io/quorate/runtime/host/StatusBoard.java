@@ -120,7 +120,7 @@ final class StatusBoard {
     }
 
     /** Lets whoever awaits a transfer or a change of members find its result in the status. */
-    void beforeOutcomes(EffectBatch effects) {
+    void beforeOutcomes(EffectBatch<?> effects) {
         if (effects.completesOperation) {
             refresh(true);
         }
