@@ -271,17 +271,21 @@ public final class TestNodes implements AutoCloseable {
         return new LinkedHashSet<>(Thread.getAllStackTraces().keySet());
     }
 
-    /** Waits until no thread runs that is not among {@code before}, but for those of the JDK. */
+    /**
+     * Waits until no thread runs that is not among {@code before}, but for those of shared pools.
+     */
     static void awaitThreads(Set<Thread> before) {
         await(
                 () ->
                         threads().stream()
                                 .filter(thread -> !before.contains(thread))
-                                .noneMatch(thread -> !isOfTheJdk(thread)));
+                                .noneMatch(thread -> !isShared(thread)));
     }
 
-    private static boolean isOfTheJdk(Thread thread) {
-        return thread.getName().startsWith("ForkJoinPool.commonPool")
+    /** The threads of the JDK, and of the pool that all clients share, stay idle for a minute. */
+    private static boolean isShared(Thread thread) {
+        return thread.getName().equals("kv-client-callbacks")
+                || thread.getName().startsWith("ForkJoinPool.commonPool")
                 || thread.getName().equals("CompletableFutureDelayScheduler")
                 || thread.getThreadGroup() == null
                 || thread.getThreadGroup().getName().equals("system")
