@@ -104,7 +104,7 @@ public final class FrontEnds implements NodeService {
                                         configured.listen(),
                                         paths.create(addressesOf(protocol), main),
                                         Optional.empty()));
-        // Last, so that a node that reports its status serves all its protocols.
+        // Last, so that a node that answers here has opened the ports of its other protocols.
         open(
                 ClientProtocols.MAIN,
                 config.clientAddress(),
