@@ -7,6 +7,7 @@ export function showOwn(node) {
   const parts = node.mode === "standalone" ? { store: node.store }
     : { engine: node.engine, transport: node.transport, storage: node.storage, ...isApplication(node) ? {} : { store: node.store } };
   document.querySelectorAll(".of-server").forEach(part => part.hidden = isApplication(node));
+  byId("config").hidden ||= node.namespace !== undefined;
   show(byId("own-title"), `Node ${node.node} in detail`);
   show(byId("explanation"), `${capital(node.explanation)}.`);
   show(byId("figures"), figures({

@@ -83,7 +83,6 @@ async function look() {
   showBackups(cluster.backups);
   showPlots();
   showOwn(asked(cluster));
-  byId("config").hidden = asked(cluster).namespace !== undefined;
   seenAt = Date.now();
   if (!isApplication(asked(cluster)) && seenAt >= topDueAt) {
     lookAtTop();
