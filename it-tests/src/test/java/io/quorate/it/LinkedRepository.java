@@ -35,7 +35,8 @@ final class LinkedRepository {
         return made;
     }
 
-    private static Path knownRepository() {
+    /** The repository that this build uses. */
+    static Path knownRepository() {
         try {
             Path jar =
                     Path.of(Test.class.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -6,15 +6,20 @@ import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.MemoryKvStoreProvider;
+import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.program.Programs;
+import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +30,7 @@ import java.util.zip.CRC32C;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Applies a recorded log to an empty store, and describes all that replicas must agree on. It uses
- * only what 0.3.0 has, so {@link #main} gives the expected lines with the jars of a release.
+ * Applies a recorded log to an empty store, and describes all that replicas must agree on.
  *
  * <p>A log is a gzip file of commands, each after its position (8 bytes) and its size (4 bytes).
  */
@@ -40,44 +44,36 @@ final class LogReplay implements ProgramListener {
     private final VersionedStore store;
     private long steps;
 
-    /** A version of a program that adds up its work. */
-    private final class Measured implements KvProgram {
-        private final KvProgram program;
+    /** The programs that come with the server, in all their versions. */
+    static List<KvProgram> programs() {
+        return Programs.onClassPath().all().values().stream()
+                .filter(program -> !(program instanceof TimeToLive))
+                .toList();
+    }
 
-        Measured(KvProgram program) {
-            this.program = program;
-        }
-
-        @Override
-        public String name() {
-            return program.name();
-        }
-
-        @Override
-        public int version() {
-            return program.version();
-        }
-
-        @Override
-        public Bytes run(ProgramContext context, List<Bytes> arguments) {
-            called.add(name() + version());
-            try {
-                return program.run(context, arguments);
-            } finally {
-                steps += context.work().steps();
-            }
-        }
-
-        @Override
-        public void wake(ProgramContext context) {
-            program.wake(context);
-            steps += context.work().steps();
-        }
-
-        @Override
-        public void onExpired(ProgramContext context, String table, List<Bytes> keys) {
-            program.onExpired(context, table, keys);
-        }
+    /** The same program, which adds up its work. It provides no earlier versions. */
+    private KvProgram measured(KvProgram program) {
+        InvocationHandler handler =
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("earlierVersions")) {
+                        return List.of();
+                    }
+                    if (method.getName().equals("run")) {
+                        called.add(program.name() + program.version());
+                    }
+                    try {
+                        return method.invoke(program, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    } finally {
+                        if (Set.of("run", "wake").contains(method.getName())) {
+                            steps += ((ProgramContext) arguments[0]).work().steps();
+                        }
+                    }
+                };
+        Class<?> type = program instanceof BatchProgram ? BatchProgram.class : KvProgram.class;
+        return (KvProgram)
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
     }
 
     LogReplay() {
@@ -85,19 +81,10 @@ final class LogReplay implements ProgramListener {
         KvStoreContext context =
                 new KvStoreContext(
                         Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(stores));
-        KvProgram[] programs =
-                Programs.onClassPath().all().values().stream()
-                        .filter(program -> Set.of("resp", "etcd").contains(program.name()))
-                        .map(Measured::new)
-                        .toArray(KvProgram[]::new);
+        KvProgram[] programs = programs().stream().map(this::measured).toArray(KvProgram[]::new);
         store = new VersionedStore(stores.open(context), KeptWindow.DEFAULT, Programs.of(programs));
         store.programs().listen("resp", this);
         store.programs().listen("etcd", this);
-    }
-
-    /** Reads a log from the standard input, and prints its lines. */
-    public static void main(String[] arguments) throws IOException {
-        new LogReplay().lines(System.in).forEach(System.out::println);
     }
 
     /** Describes the results, events, work and state after every few commands, and at the end. */

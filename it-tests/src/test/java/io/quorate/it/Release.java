@@ -1,0 +1,111 @@
+package io.quorate.it;
+
+import io.quorate.testing.Checkout;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A row of the table of releases in {@code docs/VERSIONS.md}.
+ *
+ * @param commit empty for the release that this commit is
+ */
+record Release(String version, Optional<String> commit) {
+
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| (\\d+\\.\\d+\\.\\d+) \\| (?:`(\\p{XDigit}+)`)?");
+
+    private static final String FIRST_RECORDED = "0.4.0";
+
+    /** All releases, the newest first. */
+    static List<Release> all() {
+        try {
+            return ROW.matcher(Files.readString(Checkout.root().resolve("docs/VERSIONS.md")))
+                    .results()
+                    .map(row -> new Release(row.group(1), Optional.ofNullable(row.group(2))))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Release of(String version) {
+        return all().stream()
+                .filter(release -> release.version.equals(version))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The newest release before this commit. */
+    static Release last() {
+        return all().stream()
+                .filter(release -> release.commit.isPresent())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The releases that must have a record of their data. */
+    static List<Release> recorded() {
+        List<Release> all = all();
+        return all.subList(0, all.indexOf(of(FIRST_RECORDED)) + 1);
+    }
+
+    /** The folder with what a build of this release has stored. */
+    Path record() {
+        return Checkout.root().resolve("it-tests/src/test/resources/releases").resolve(version);
+    }
+
+    /** A built checkout of this release. The first call makes it from the history of this clone. */
+    Path checkout() throws IOException, InterruptedException {
+        Path releases =
+                Files.createDirectories(Checkout.root().resolve("it-tests/target/releases"));
+        Path checkout = releases.resolve(commit.orElseThrow());
+        // Tests in other JVMs may need it at the same time.
+        try (FileChannel lock =
+                FileChannel.open(
+                        releases.resolve(version + ".lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            lock.lock();
+            if (Files.notExists(checkout.resolve("built"))) {
+                build(Files.createDirectories(checkout));
+                Files.createFile(checkout.resolve("built"));
+            }
+        }
+        return checkout;
+    }
+
+    private void build(Path checkout) throws IOException, InterruptedException {
+        String script =
+                """
+                git -C "$1" archive -o "$PWD/sources.tar" "$2" || {
+                    echo "this clone lacks the release $2; if it is shallow, run: git fetch --unshallow"
+                    exit 1
+                }
+                tar -xf sources.tar &&
+                    mvn -B -ntp -q -Dquick -Dcommand -DskipTests -Druntime.skip -Dmaven.repo.local="$3" package
+                """;
+        OutsideProjects.run(
+                checkout,
+                "",
+                List.of(
+                        "sh",
+                        "-c",
+                        script,
+                        "sh",
+                        Checkout.root().toString(),
+                        commit.orElseThrow(),
+                        LinkedRepository.knownRepository().toString()));
+    }
+
+    @Override
+    public String toString() {
+        return version;
+    }
+}

@@ -1,0 +1,116 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.server.config.Version;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** This build opens what each release has stored, as {@link ReleaseRecorder} has recorded it. */
+class ReleasedDataTest {
+
+    private static final String RECORDED = "io.quorate.it.Release#recorded";
+
+    @TempDir Path folder;
+
+    @Test
+    void everyReleaseHasItsRecord() throws Exception {
+        if (Boolean.getBoolean("quorate.regenerate")) {
+            Release own = new Release(Version.TEXT, Optional.empty());
+            assertThat(Release.all()).as("only the commit of a release records it").contains(own);
+            ReleaseRecorder.record(own.record(), folder);
+        }
+        if (!Version.TEXT.endsWith("-SNAPSHOT")) {
+            assertThat(Release.all())
+                    .as("the table in docs/VERSIONS.md")
+                    .extracting(Release::version)
+                    .contains(Version.TEXT);
+        }
+        for (Release release : Release.recorded()) {
+            for (String file : List.of("log.gz", "log.txt", "data.zip")) {
+                assertThat(release.record().resolve(file))
+                        .as("docs/RELEASING.md says how to record %s", release)
+                        .isNotEmptyFile();
+            }
+        }
+    }
+
+    private Path unpack(Release release, String part) throws IOException {
+        ReleaseRecorder.unpack(release, folder);
+        return folder.resolve(part);
+    }
+
+    @ParameterizedTest
+    @MethodSource(RECORDED)
+    void serversHaveTheirNamespacesUsersAndKeys(Release release) throws IOException {
+        try (PortableCluster cluster =
+                new PortableCluster(unpack(release, "server/quorate.toml"))) {
+            for (String namespace : RecordedServer.namespaces()) {
+                RecordedServer.check(cluster, namespace);
+                cluster.done("cluster", "digest", "--namespace", namespace);
+            }
+            assertThat(cluster.done("namespace", "describe", "shop", "--json"))
+                    .contains("\"paxos\"", Long.toString(1L << 30));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource(RECORDED)
+    void applicationsHaveTheirStatesKeysAndTimers(Release release) throws IOException {
+        RecordedApplication.check(unpack(release, "application"));
+    }
+
+    @ParameterizedTest
+    @MethodSource(RECORDED)
+    void scheduledBackupsAreIntactAndRestore(Release release) throws IOException {
+        Path server = unpack(release, "server");
+        for (String namespace : RecordedServer.namespaces()) {
+            Quorate.Result verified = RecordedServer.verify(server, namespace);
+            assertThat(verified.exit()).as(verified.out() + verified.err()).isZero();
+        }
+        String backups = server.resolve("backups").toString();
+        String identity = "--identity=" + server.resolve("backup.key");
+        try (PortableCluster cluster = restored(backups, identity, "--at=latest")) {
+            RecordedServer.check(cluster, "default");
+            cluster.done("namespace", "delete", "shop", "--yes");
+            cluster.done(
+                    "namespace",
+                    "create",
+                    "shop",
+                    "--from=shop",
+                    "--at=latest",
+                    "--backups",
+                    backups,
+                    identity);
+            RecordedServer.check(cluster, "shop");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource(RECORDED)
+    void aBackupFileRestores(Release release) throws IOException {
+        try (PortableCluster cluster =
+                restored(unpack(release, "server/manual.backup").toString())) {
+            RecordedServer.check(cluster, "default");
+        }
+    }
+
+    private PortableCluster restored(String... source) throws IOException {
+        Path config = PortableCluster.create(folder.resolve("restored"), "restored");
+        Quorate.Result result =
+                Quorate.runHere(
+                        Stream.concat(
+                                        Stream.of("cluster", "restore", "--config=" + config),
+                                        Stream.of(source))
+                                .toArray(String[]::new));
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return new PortableCluster(config);
+    }
+}
