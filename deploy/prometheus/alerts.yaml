@@ -116,7 +116,7 @@ groups:
             rate(quorate_kv_calls_seconds_count{outcome=~"refused|unknown|failed"}[5m])
               * on (job, instance) group_left (cluster) quorate_node_info
           ) > 0.05 * sum by (cluster) (
-            rate(quorate_kv_calls_seconds_count{outcome!~"forwarded|redirected"}[5m])
+            rate(quorate_kv_calls_seconds_count{outcome!="redirected"}[5m])
               * on (job, instance) group_left (cluster) quorate_node_info
           )
         for: 5m

@@ -53,7 +53,12 @@ public record HistoryStatus(Optional<String> id, List<Problem> problems) {
         MEMBER_LIST(
                 "member-list",
                 "a list changes no running group: use admin() or 'quorate cluster' to add or remove"
-                        + " members, or restart this node with the right list");
+                        + " members, or restart this node with the right list"),
+        /** A peer runs a release before 0.4.0, and is refused. */
+        OLD_RELEASE(
+                "old-release",
+                "stop all nodes and upgrade them together; or, to avoid that outage, upgrade each"
+                        + " node to 0.4.0 first");
 
         private final String concern;
         private final String remedy;

@@ -11,16 +11,13 @@ public final class ReservedGroups {
     /** The replicated state of the key-value server. */
     public static final int SERVER_STATE = 0;
 
-    /** Client addresses, exchanged with servers that do not send {@link #NODE_INFO}. */
+    /** Unused. Servers up to 0.4.0 may send their client addresses in it. */
     public static final int LEGACY_ADDRESSES = 1;
 
-    /** Clock readings, exchanged with servers that do not send {@link #NODE_INFO}. */
+    /** Unused. Servers up to 0.4.0 may send their clock readings in it. */
     public static final int LEGACY_CLOCKS = 2;
 
-    /**
-     * Lists of the installed key-value programs (stored procedures), exchanged with servers that do
-     * not send {@link #NODE_INFO}.
-     */
+    /** Unused. Servers up to 0.4.0 may send the lists of their programs in it. */
     public static final int LEGACY_PROGRAMS = 8;
 
     /** The periodic message in which a server describes itself to its peers. */

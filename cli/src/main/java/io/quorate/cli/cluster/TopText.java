@@ -31,10 +31,7 @@ record TopText(TopReply top, int rows, int keyLengthMax) {
     void print(PrintWriter out) {
         out.println(headline());
         if (top.getMissingNodesCount() > 0) {
-            out.println(
-                    "without "
-                            + nodes(top.getMissingNodesList())
-                            + ": no answer, or an older release");
+            out.println("without " + nodes(top.getMissingNodesList()) + ": no answer");
         }
         if (!top.getWithKeys()) {
             out.println("keys and clients are hidden: they need the role read");

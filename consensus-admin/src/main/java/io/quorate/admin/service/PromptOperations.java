@@ -50,11 +50,7 @@ final class PromptOperations implements Operations {
                 group.engine()
                         .status()
                         .leader()
-                        .map(
-                                leader ->
-                                        "the leader, node "
-                                                + leader
-                                                + ", does not answer; if it runs Quorate 0.3.0, upgrade it")
+                        .map(leader -> "the leader, node " + leader + ", does not answer")
                         .orElseGet(() -> "no leader is known: " + group.engine().explain());
         return new CallFailure(ErrorCode.NOT_LEADER, why);
     }

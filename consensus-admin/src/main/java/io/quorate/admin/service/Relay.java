@@ -115,7 +115,7 @@ record Relay<Q extends Message, A extends Message>(
                                                 + link.problem()
                                                         .map(problem -> ": " + problem)
                                                         .orElse(""))
-                        .orElse("it hangs, has not joined the group, or runs Quorate 0.3.0");
+                        .orElse("it hangs, or has not joined the group");
         return new CallFailure(
                 ErrorCode.UNAVAILABLE,
                 "node %s does not answer node %s: %s"

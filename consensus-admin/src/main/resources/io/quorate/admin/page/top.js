@@ -32,7 +32,7 @@ function notes(top) {
   return [
     top.commands.length === 0 ? `No requests in the last minute at ${nodes(top.nodes)}.`
       : `Requests of the last ${duration(Math.max(1000, top.spanMillis))} at ${nodes(top.nodes)}${top.sampled ? ", estimated from a sample" : ""}.`,
-    top.missingNodes.length > 0 && `Without ${nodes(top.missingNodes)}: no answer, or an older release.`,
+    top.missingNodes.length > 0 && `Without ${nodes(top.missingNodes)}: no answer.`,
     ...top.withKeys ? top.stored.map(scan) : [["Keys and clients are hidden: ", element("a", { href: "login" }, "log in"),
       " as a user with the role read, or run ", element("code", {}, "quorate top"), "."]]];
 }

@@ -169,7 +169,7 @@ final class Verdicts {
     private String whyNoState(NodeId node) {
         Answer answer = outcome.answers().get(node);
         if (answer == null) {
-            return "it does not answer; it is down, or has Quorate 0.3.0";
+            return "it does not answer";
         }
         return switch (answer.stage()) {
             case BEHIND -> "it has only reached position " + answer.position();

@@ -162,11 +162,7 @@ final class ForwardedOperations implements Operations {
         String cause =
                 engine.status()
                         .leader()
-                        .map(
-                                leader ->
-                                        "the leader, node "
-                                                + leader
-                                                + ", does not accept it; if that runs Quorate 0.3.0, upgrade it")
+                        .map(leader -> "the leader, node " + leader + ", does not accept it")
                         .orElseGet(engine::explain);
         return new ConsensusException(
                 new ConsensusError.Timeout(ELECTION_TIMEOUT), new IllegalStateException(cause));

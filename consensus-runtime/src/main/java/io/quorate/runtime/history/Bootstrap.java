@@ -13,10 +13,8 @@ import io.quorate.runtime.history.History.NodeStorage;
 import io.quorate.runtime.history.History.Origin;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -24,7 +22,8 @@ import java.util.stream.Stream;
  * Finds a history for a storage that has none: it joins the one that a peer has, or founds one with
  * peers that have none either.
  *
- * <p>Invariant: a node founds nothing while it hears of a history.
+ * <p>Invariant: a node founds nothing while it hears of a history, or hears a node of an old
+ * release, which does not say whether it has one.
  */
 final class Bootstrap {
 
@@ -40,13 +39,15 @@ final class Bootstrap {
     /**
      * What a node has heard lately.
      *
-     * @param older the peers that run a build without histories, each with its incarnation if the
-     *     transport tells it
+     * @param oldReleases the problem of each peer that runs a release without histories
      */
-    record Survey(List<Hello> hellos, Map<NodeId, Optional<UUID>> older, List<PeerLink> links) {
+    record Survey(List<Hello> hellos, List<Problem> oldReleases, List<PeerLink> links) {
+        boolean isOldRelease(NodeId node) {
+            return oldReleases.stream().anyMatch(problem -> problem.node().equals(node));
+        }
+
         boolean hasHeard(NodeId node) {
-            return older.containsKey(node)
-                    || hellos.stream().anyMatch(hello -> hello.from().equals(node));
+            return hellos.stream().anyMatch(hello -> hello.from().equals(node));
         }
     }
 
@@ -106,14 +107,14 @@ final class Bootstrap {
                 survey.hellos().stream()
                         .filter(each -> each.standing() instanceof Belongs)
                         .toList();
-        if (store.isRestored()) {
-            return beginRestored(founded, survey, now);
-        }
-        if (founded.isEmpty()) {
+        if (founded.isEmpty() && survey.oldReleases().isEmpty()) {
             return found(survey, now);
         }
         enoughSince = OptionalLong.empty();
-        return join(founded);
+        if (founded.isEmpty()) {
+            return Optional.of(survey.oldReleases().get(0));
+        }
+        return store.isRestored() ? joinRestored(founded) : join(founded);
     }
 
     /** Whether a peer that may be up has not answered, and has had less than its time to do so. */
@@ -130,15 +131,11 @@ final class Bootstrap {
                         .anyMatch(
                                 link ->
                                         !answered.contains(link.peer())
-                                                && !survey.older().containsKey(link.peer()));
+                                                && !survey.isOldRelease(link.peer()));
     }
 
-    /** A restored node neither joins a history with other data, nor founds one beside it. */
-    private Optional<Problem> beginRestored(List<Hello> founded, Survey survey, long now) {
-        if (founded.isEmpty() && survey.older().isEmpty()) {
-            return found(survey, now);
-        }
-        enoughSince = OptionalLong.empty();
+    /** A restored node joins no history with other data. */
+    private Optional<Problem> joinRestored(List<Hello> founded) {
         List<Hello> own =
                 founded.stream()
                         .filter(each -> historyOf(each).beginning() == store.beginning())
@@ -150,8 +147,7 @@ final class Bootstrap {
                 Kind.FOUNDERS_DIFFER,
                 "was restored from a backup, but the nodes %s still run with other data; stop"
                         + " them, and restore them too",
-                Stream.concat(founded.stream().map(Hello::from), survey.older().keySet().stream())
-                        .toList());
+                founded.stream().map(Hello::from).toList());
     }
 
     // ---- joining ----
@@ -246,13 +242,9 @@ final class Bootstrap {
                         .toList();
         List<NodeId> missing = new ArrayList<>(voters);
         missing.remove(self.node());
-        missing.removeAll(survey.older().keySet());
         founders.forEach(hello -> missing.remove(hello.from()));
 
-        boolean isEnough =
-                mayFound()
-                        ? isEnough(survey, voters.size(), missing.size())
-                        : !survey.older().isEmpty();
+        boolean isEnough = mayFound() && isEnough(survey, voters.size(), missing.size());
         if (!isEnough || lacksRestoredState(survey)) {
             enoughSince = OptionalLong.empty();
             return whyNotFounded(survey, missing);
@@ -260,7 +252,7 @@ final class Bootstrap {
         enoughSince = OptionalLong.of(enoughSince.orElse(now));
         long waited = now - enoughSince.getAsLong();
         if (missing.isEmpty() || waited >= patienceNanos(survey)) {
-            store.save(store.record().with(newHistory(founders, survey.older())));
+            store.save(store.record().with(newHistory(founders)));
         }
         return Optional.empty();
     }
@@ -306,10 +298,6 @@ final class Bootstrap {
 
     /** How long to wait for the members that have not been heard, and may have a history. */
     private static long patienceNanos(Survey survey) {
-        if (!survey.older().isEmpty()) {
-            // An older build says nothing to a node that it does not list.
-            return REFUSED_NANOS;
-        }
         return survey.links().stream()
                 .filter(link -> !survey.hasHeard(link.peer()))
                 .mapToLong(Bootstrap::patienceNanos)
@@ -324,13 +312,11 @@ final class Bootstrap {
         return link.problem().isPresent() ? REFUSED_NANOS : CONNECTING_NANOS;
     }
 
-    private History newHistory(List<Hello> founders, Map<NodeId, Optional<UUID>> older) {
+    private History newHistory(List<Hello> founders) {
         List<NodeStorage> first = new ArrayList<>(List.of(self));
         founders.forEach(hello -> first.add(hello.sender()));
-        older.forEach((node, known) -> known.ifPresent(id -> first.add(new NodeStorage(node, id))));
-        Origin origin = older.isEmpty() ? Origin.FOUNDED : Origin.INHERITED;
         return History.of(
-                        store.hasManyGroups() ? Origin.SHARED : origin,
+                        store.hasManyGroups() ? Origin.SHARED : Origin.FOUNDED,
                         listed.members(),
                         store.beginning(),
                         first)

@@ -19,29 +19,18 @@ final class Contact {
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * How long a peer must send envelopes and no hello to count as an older build, if its transport
+     * How long a peer must send envelopes and no hello to count as an old release, if its transport
      * does not tell what it presented.
      */
     private static final long NO_HELLO_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /**
-     * An envelope that had no pass.
-     *
-     * @param presented what its sender presented; null if the transport does not tell
-     * @param isReplacement whether it introduced a storage that replaces a lost one
-     */
-    record Refused(@Nullable UUID presented, boolean isReplacement) {}
-
     private final NodeId node;
 
-    /** The last hello; null if there was none, or an older build has used the ID since. */
+    /** The last hello; null if there was none. */
     private @Nullable Hello hello;
 
-    /** The last envelope of an older build; null if there was none since the last hello. */
-    private @Nullable Refused older;
-
-    /** The incarnation that was last admitted during this boot. */
-    private @Nullable UUID admitted;
+    /** When a release before 0.4.0 last used the ID; empty if there was a hello since. */
+    private OptionalLong oldReleaseNanos = OptionalLong.empty();
 
     private long heardNanos;
     private OptionalLong unknownSince = OptionalLong.empty();
@@ -64,7 +53,7 @@ final class Contact {
     boolean onHello(Hello received, long now) {
         boolean isNewBoot = hello == null || !hello.boot().equals(received.boot());
         hello = received;
-        older = null;
+        oldReleaseNanos = OptionalLong.empty();
         heardNanos = now;
         unknownSince = OptionalLong.empty();
         isInDoubt = false;
@@ -72,19 +61,20 @@ final class Contact {
         return isNewBoot;
     }
 
-    void onRefused(Refused refused, long now) {
-        UUID presented = refused.presented();
+    /**
+     * Notes an envelope that had no pass.
+     *
+     * @param presented what its sender presented; empty if the transport does not tell
+     */
+    void onRefused(Optional<UUID> presented, long now) {
         isInDoubt = true;
         unknownSince = OptionalLong.of(unknownSince.orElse(now));
-        boolean isOlder =
-                presented == null
-                        ? now - unknownSince.getAsLong() >= NO_HELLO_NANOS
-                        : !BootTokens.isToken(presented);
-        if (isOlder) {
-            hello = null;
-            older = refused;
-            heardNanos = now;
-            isInDoubt = false;
+        boolean isOldRelease =
+                presented.isPresent()
+                        ? !BootTokens.isToken(presented.get())
+                        : now - unknownSince.getAsLong() >= NO_HELLO_NANOS;
+        if (isOldRelease) {
+            oldReleaseNanos = OptionalLong.of(now);
         }
     }
 
@@ -92,8 +82,13 @@ final class Contact {
         return Optional.ofNullable(hello);
     }
 
-    Optional<Refused> lastOfOlderBuild() {
-        return Optional.ofNullable(older);
+    /** The problem that the peer runs a release before 0.4.0, which sends no hellos. */
+    Optional<Problem> oldRelease(NodeId self, long now) {
+        String text =
+                "node %s runs Quorate 0.3.0 or older, and node %s serves only peers of 0.4.0 and later";
+        return oldReleaseNanos.isPresent() && now - oldReleaseNanos.getAsLong() < RECENT_NANOS
+                ? problem(Kind.OLD_RELEASE, text.formatted(node, self))
+                : Optional.empty();
     }
 
     boolean isRecent(long now) {
@@ -114,29 +109,19 @@ final class Contact {
      * @param isMisled see {@link Belongs#isMisled}, for this node
      */
     void judge(HistoryStore store, boolean wasAdded, boolean isMisled, Passes passes) {
+        if (hello == null) {
+            return;
+        }
         History own = store.history().orElseThrow();
-        if (hello != null) {
-            boolean isSame = history().filter(theirs -> cannotConflict(own, theirs)).isPresent();
-            if (isSame && hello.standing() instanceof Belongs belongs) {
-                // Misled nodes could elect each other. A node whose log has added one will not,
-                // and only its log puts the wrong members right.
-                isAdmitted =
-                        (!belongs.isMisled() || wasAdded)
-                                && (!isMisled || belongs.hasAddedReceiver());
-                admitted = hello.sender().incarnation();
-                passes.grant(node, hello.boot(), isAdmitted);
-            } else {
-                isAdmitted = false;
-                passes.refuse(node, hello.boot());
-            }
-        } else if (older != null) {
-            UUID incarnation = older.presented();
+        if (hello.standing() instanceof Belongs belongs && cannotConflict(own, belongs.history())) {
+            // Misled nodes could elect each other. A node whose log has added one will not, and
+            // only its log puts the wrong members right.
             isAdmitted =
-                    incarnation == null || older.isReplacement() || isKnown(incarnation, store);
-            if (isAdmitted) {
-                admitted = incarnation;
-                passes.grant(node, incarnation, true);
-            }
+                    (!belongs.isMisled() || wasAdded) && (!isMisled || belongs.hasAddedReceiver());
+            passes.grant(node, hello.boot(), isAdmitted);
+        } else {
+            isAdmitted = false;
+            passes.refuse(node, hello.boot());
         }
     }
 
@@ -155,26 +140,13 @@ final class Contact {
         return one.mergedWith(other).equals(one);
     }
 
-    /** Whether an older build has a storage that this node knows, or is the first with its ID. */
-    private boolean isKnown(UUID incarnation, HistoryStore store) {
-        return incarnation.equals(admitted)
-                || store.incarnationsOf(node).contains(incarnation)
-                || (admitted == null && store.incarnationsOf(node).isEmpty());
-    }
-
     /** Whether both sides know all that they need of each other. */
     boolean isSettled(HistoryStore store) {
-        if (!isAdmitted || isInDoubt) {
-            return false;
-        }
-        return hello == null
-                || (hello.echo().equals(store.boot())
-                        && knowsAllOf(history().orElseThrow(), store.history().orElseThrow()));
-    }
-
-    /** Whether the peer was admitted as an older build, which drops hellos. */
-    boolean isOlderBuild() {
-        return hello == null && isAdmitted && !isInDoubt;
+        return isAdmitted
+                && !isInDoubt
+                && hello != null
+                && hello.echo().equals(store.boot())
+                && knowsAllOf(history().orElseThrow(), store.history().orElseThrow());
     }
 
     /** Makes the next request due at once. */
@@ -222,6 +194,10 @@ final class Contact {
     Optional<Problem> problem(HistoryStore store, boolean isPeer, long now) {
         History own = store.history().orElseThrow();
         NodeId self = store.self().node();
+        Optional<Problem> old = oldRelease(self, now);
+        if (isPeer && old.isPresent()) {
+            return old;
+        }
         Optional<History> other = history().filter(theirs -> !own.isSameAs(theirs));
         if (other.isPresent() && hello != null && isRecent(now)) {
             String text = "node %s at %s belongs to the history %s, and node %s to %s";
@@ -230,11 +206,10 @@ final class Contact {
                     text.formatted(node, hello.address(), other.get().id(), self, own.id()));
         }
         boolean isUnknownStorage =
-                hello == null
-                        ? older != null && !isAdmitted && isRecent(now)
-                        : hello.standing() instanceof Hello.Fresh fresh
-                                && !fresh.voters().isEmpty()
-                                && own.knowsOtherwise(hello.sender());
+                hello != null
+                        && hello.standing() instanceof Hello.Fresh fresh
+                        && !fresh.voters().isEmpty()
+                        && own.knowsOtherwise(hello.sender());
         String text = "node %s has lost what it had stored: node %s knows it by another storage";
         return isUnknownStorage && isPeer
                 ? problem(Kind.DATA_LOST, text.formatted(node, self))

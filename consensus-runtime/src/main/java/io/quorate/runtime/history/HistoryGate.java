@@ -19,8 +19,6 @@ import io.quorate.api.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.support.QueuedOnce;
-import io.quorate.runtime.host.BootTokens;
-import io.quorate.runtime.host.Incarnations;
 import io.quorate.runtime.host.Lanes;
 import java.util.List;
 import java.util.Map;
@@ -78,10 +76,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     private final Problems problems;
     private final Connections connections;
 
-    /** The last hello, and the last refused envelope, of each sender since the last poll. */
+    /** The last hello of each sender since the last poll. */
     private final ConcurrentSkipListMap<NodeId, Hello> hellos = new ConcurrentSkipListMap<>();
 
-    private final ConcurrentSkipListMap<NodeId, Contact.Refused> refused =
+    /** What each sender has presented with its last refused envelope since the last poll. */
+    private final ConcurrentSkipListMap<NodeId, Optional<UUID>> refused =
             new ConcurrentSkipListMap<>();
 
     private final QueuedOnce polling;
@@ -223,15 +222,9 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         if (passes.admit(envelope, presented)) {
             return true;
         }
-        boolean isOlder = presented != null && !BootTokens.isToken(presented);
-        refused.merge(
-                envelope.from(),
-                new Contact.Refused(presented, Incarnations.introducesReplacement(envelope)),
-                (first, next) -> first.isReplacement() ? first : next);
+        refused.put(envelope.from(), Optional.ofNullable(presented));
         wake();
-        // An older build learns that it has lost its data only from the boot handshake. An empty
-        // storage has nothing to lose by that, whichever history it is meant for.
-        return isOlder && store.history().isPresent() && Incarnations.introducesEmptyLog(envelope);
+        return false;
     }
 
     private void onHello(Channel channel, Envelope envelope) {
@@ -282,7 +275,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
 
     /** Runs one round of the handshake, and returns the time until the next. */
     private long exchange(Membership current, long now) {
-        for (Map.Entry<NodeId, Contact.Refused> each; (each = refused.pollFirstEntry()) != null; ) {
+        for (Map.Entry<NodeId, Optional<UUID>> each; (each = refused.pollFirstEntry()) != null; ) {
             handshake.onRefused(each.getKey(), each.getValue(), now);
         }
         for (Map.Entry<NodeId, Hello> each; (each = hellos.pollFirstEntry()) != null; ) {
@@ -347,7 +340,10 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         wake();
     }
 
-    /** The links to the peers. A link to a node of another history counts as not connected. */
+    /**
+     * The links to the peers. A link to a node of another history, or of an old release, counts as
+     * not connected.
+     */
     @Override
     public List<PeerLink> links() {
         List<NodeId> peers = connections.peers();
@@ -360,7 +356,10 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     private PeerLink withProblem(PeerLink link) {
         Optional<Problem> other =
                 problems.reported().stream()
-                        .filter(each -> each.kind() == Kind.OTHER_HISTORY)
+                        .filter(
+                                each ->
+                                        each.kind() == Kind.OTHER_HISTORY
+                                                || each.kind() == Kind.OLD_RELEASE)
                         .filter(each -> each.node().equals(link.peer()))
                         .findFirst();
         return other.map(problem -> link.refused(problem.description())).orElse(link);

@@ -79,8 +79,8 @@ final class HistoryHandshake {
         }
     }
 
-    void onRefused(NodeId from, Contact.Refused refused, long now) {
-        contact(from).onRefused(refused, now);
+    void onRefused(NodeId from, Optional<UUID> presented, long now) {
+        contact(from).onRefused(presented, now);
     }
 
     /**
@@ -126,22 +126,16 @@ final class HistoryHandshake {
 
     private Bootstrap.Survey survey(List<NodeId> peers, long now) {
         List<Hello> hellos = new ArrayList<>();
-        Map<NodeId, Optional<UUID>> older = new TreeMap<>();
-        contacts.forEach(
-                (node, contact) -> {
-                    if (contact.isRecent(now)) {
-                        contact.lastHello().ifPresent(hellos::add);
-                        contact.lastOfOlderBuild()
-                                .ifPresent(
-                                        last ->
-                                                older.put(
-                                                        node,
-                                                        Optional.ofNullable(last.presented())));
-                    }
-                });
+        List<Problem> oldReleases = new ArrayList<>();
+        for (Contact contact : contacts.values()) {
+            if (contact.isRecent(now)) {
+                contact.lastHello().ifPresent(hellos::add);
+            }
+            contact.oldRelease(store.self().node(), now).ifPresent(oldReleases::add);
+        }
         return new Bootstrap.Survey(
                 hellos,
-                older,
+                oldReleases,
                 transport.links().stream().filter(link -> peers.contains(link.peer())).toList());
     }
 
@@ -172,7 +166,7 @@ final class HistoryHandshake {
         boolean areSettled = true;
         for (Map.Entry<NodeId, Contact> each : contacts.entrySet()) {
             Contact contact = each.getValue();
-            boolean isAsked = peers.contains(each.getKey()) && !contact.isOlderBuild();
+            boolean isAsked = peers.contains(each.getKey());
             boolean isSettled = contact.isSettled(store);
             areSettled &= !isAsked || isSettled;
             // A mere reply wants none, or two nodes that refuse each other would never rest.

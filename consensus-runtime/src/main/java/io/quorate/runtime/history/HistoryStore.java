@@ -271,16 +271,6 @@ public final class HistoryStore {
         }
     }
 
-    /** Every incarnation that this storage knew of a peer at its opening, or has in its history. */
-    List<UUID> incarnationsOf(NodeId peer) {
-        List<UUID> known = new ArrayList<>();
-        history().ifPresent(history -> known.addAll(history.incarnationsOf(peer)));
-        peers.stream()
-                .filter(storage -> storage.node().equals(peer))
-                .forEach(storage -> known.add(storage.incarnation()));
-        return known;
-    }
-
     /**
      * Lets this node tell a wiped peer, before that joins the history, what the boot handshake
      * would tell it afterwards.

@@ -14,12 +14,12 @@ final class Passes {
     /**
      * The permission for one peer.
      *
-     * @param presented what the peer's transport presents in its handshake; null if unknown
+     * @param presented what the peer's transport presents in its handshake
      * @param isFull false if only messages of the boot handshake may pass
      * @param isUndisputed false if another node has used the peer's ID since. That stops all
      *     envelopes of a transport which cannot tell the two apart
      */
-    private record Pass(@Nullable UUID presented, boolean isFull, boolean isUndisputed) {}
+    private record Pass(UUID presented, boolean isFull, boolean isUndisputed) {}
 
     private final Map<NodeId, Pass> passes = new ConcurrentHashMap<>();
 
@@ -35,7 +35,7 @@ final class Passes {
                 && (pass.isFull || Incarnations.isHandshake(envelope));
     }
 
-    void grant(NodeId peer, @Nullable UUID presented, boolean isFull) {
+    void grant(NodeId peer, UUID presented, boolean isFull) {
         passes.put(peer, new Pass(presented, isFull, true));
     }
 

@@ -44,27 +44,6 @@ public final class Incarnations {
                 && HostMessages.isHandshake(envelope.kind());
     }
 
-    /** Whether an envelope announces the boot of a storage that replaces a lost one. Internal. */
-    public static boolean introducesReplacement(Envelope envelope) {
-        return introduced(envelope).filter(Boot::isReplacement).isPresent();
-    }
-
-    /** Whether an envelope announces the boot of a storage without records. Internal. */
-    public static boolean introducesEmptyLog(Envelope envelope) {
-        return envelope.generation() == 0
-                && introduced(envelope).filter(boot -> boot.lsn() == 0).isPresent();
-    }
-
-    private static Optional<Boot> introduced(Envelope envelope) {
-        try {
-            return isHandshake(envelope) && envelope.kind() == HostMessages.INTRODUCTION
-                    ? Optional.of(HostMessages.readIntroduction(envelope.payload()).boot())
-                    : Optional.empty();
-        } catch (IllegalArgumentException malformed) {
-            return Optional.empty();
-        }
-    }
-
     /**
      * Marks a new storage as the replacement of all earlier storages of its node, from {@code
      * position} on. Peers then accept the node although it has lost data. Such a node must not

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Storages and peers of 0.3.0, whose bytes are written here as that release writes them. */
+/** Storages of 0.3.0, whose bytes are written here as that release writes them, and its peers. */
 class OlderBuildsTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
@@ -76,16 +76,6 @@ class OlderBuildsTest {
         out.writeLong(lsn);
     }
 
-    private static Envelope introduction(UUID incarnation, long number, long lsn) {
-        Bytes payload =
-                Fields.write(
-                        out -> {
-                            writeBoot(out, incarnation, number, lsn);
-                            out.write(new byte[16]);
-                        });
-        return new Envelope(GateRig.CLUSTER, 0, 0, TWO, ONE, 6, payload);
-    }
-
     /** Whether the envelope passes when its sender repeats it. */
     private boolean passes(Node node, Envelope envelope, UUID incarnation) {
         node.receives(envelope, incarnation);
@@ -99,37 +89,39 @@ class OlderBuildsTest {
     }
 
     @Test
-    void anUpgradedNodeHasAHistoryAtOnceAndAdmitsItsOldPeers() {
+    void anUpgradedNodeHasAHistoryAtOnceAndRefusesItsPeersUntilTheirUpgrade() {
         Node node = upgradedFirst();
+        rig.mute.add("a2");
+        hasMet("a2", "a1", "a3");
+        UUID presented = incarnation("a2");
+        rig.start(MAJORITY, "a2");
 
         assertThat(node.id()).isPresent();
-        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isTrue();
-        assertThat(node.logged).isEmpty();
-    }
+        assertThat(passes(node, FROM_TWO, presented)).isFalse();
+        assertThat(node.logged)
+                .singleElement()
+                .satisfies(
+                        problem ->
+                                assertThat(problem.message())
+                                        .contains(
+                                                "node 2 runs Quorate 0.3.0 or older",
+                                                "upgrade them together"));
+        assertThat(node.gate.links().get(0).problem().orElseThrow()).contains("0.3.0 or older");
 
-    @Test
-    void anOlderStrangerNeitherGivesNorGetsAVerdict() {
-        Node node = upgradedFirst();
-        UUID stranger = incarnation("b2");
-
-        assertThat(passes(node, FROM_TWO, stranger)).isFalse();
-        assertThat(passes(node, introduction(stranger, 3, 40), stranger)).isFalse();
-        assertThat(node.problems()).containsExactly(Kind.DATA_LOST);
-        rig.pass(Duration.ofSeconds(7));
+        rig.mute.clear();
+        rig.pass(Duration.ofSeconds(2));
+        assertThat(rig.passes("a2", "a1")).isTrue();
         assertThat(node.problems()).isEmpty();
-        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isTrue();
     }
 
     @Test
-    void aWipedOlderPeerGetsItsVerdictAndItsReplacementIsAdmitted() {
+    void anOldStrangerDoesNotShutOutThePeerWithItsNumber() {
         Node node = upgradedFirst();
-        UUID wiped = incarnation("b2");
-        assertThat(passes(node, introduction(wiped, 1, 0), wiped)).isTrue();
-        assertThat(passes(node, FROM_TWO, wiped)).isFalse();
+        hasMet("a2", "a1", "a3");
+        rig.start(MAJORITY, "a2");
 
-        UUID replacement = incarnation("c2");
-        assertThat(passes(node, introduction(replacement, (9 << 20) + 1, 2), replacement)).isTrue();
-        assertThat(passes(node, FROM_TWO, replacement)).isTrue();
+        assertThat(passes(node, FROM_TWO, incarnation("b2"))).isFalse();
+        assertThat(rig.passes("a2", "a1")).isTrue();
     }
 
     @Test
@@ -167,15 +159,19 @@ class OlderBuildsTest {
     }
 
     @Test
-    void aNewNodeJoinsOlderPeersAndSharesTheirHistoryAfterTheirUpgrade() {
-        Node node = rig.start("a1", MAJORITY, voters("a", 1, 2, 3));
-        node.receives(FROM_TWO, incarnation("a2"));
-        rig.pass(Duration.ofSeconds(2));
-        assertThat(node.receives(FROM_TWO, incarnation("a2"))).isTrue();
+    void emptyNodesFoundNothingBesideAnOldPeer() {
+        Node first = rig.start("a1", MAJORITY, voters("a", 1, 2, 3));
+        Node third = rig.start("a3", MAJORITY, voters("a", 1, 2, 3));
+        UUID presented = incarnation("a2");
+        for (int second = 0; second < 20; second++) {
+            first.receives(FROM_TWO, presented);
+            third.receives(GateRig.message(TWO, NodeId.of(3)), presented);
+            rig.pass(Duration.ofSeconds(1));
+        }
 
-        hasMet("a3", "a2");
-        rig.start(MAJORITY, "a3");
-        assertThat(rig.passes("a3", "a1")).isTrue();
+        assertThat(first.id()).isEmpty();
+        assertThat(third.id()).isEmpty();
+        assertThat(first.problems()).containsExactly(Kind.OLD_RELEASE);
     }
 
     @Test
@@ -184,8 +180,11 @@ class OlderBuildsTest {
         Node node = upgradedFirst();
         assertThat(passes(node, FROM_TWO, incarnation("a2"))).isFalse();
 
+        assertThat(node.problems()).isEmpty();
+
         rig.pass(Duration.ofSeconds(3));
-        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isTrue();
+        assertThat(passes(node, FROM_TWO, incarnation("a2"))).isFalse();
+        assertThat(node.problems()).containsExactly(Kind.OLD_RELEASE);
     }
 
     @Test

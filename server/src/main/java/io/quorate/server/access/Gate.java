@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class Gate {
 
     /** The reason for denying a call from a node of another history. */
-    public static final String OTHER_HISTORY =
+    private static final String OTHER_HISTORY =
             "the node at this address belongs to another history than the calling node; check the addresses";
 
     /** All administration but that of users acts on what the namespaces share. */

@@ -39,6 +39,11 @@ public final class ForwardingService implements KvService {
      */
     private static final int REASON_LENGTH_MAX = 300;
 
+    /** How often a call is tried while the leader's report is pending, and how many times. */
+    private static final long REPORT_POLL_MILLIS = 20;
+
+    private static final int REPORT_POLLS_MAX = 100;
+
     /**
      * This node's part of a group.
      *
@@ -55,7 +60,6 @@ public final class ForwardingService implements KvService {
     private final GroupParts group;
     private final MethodTable own;
     private final KvService ownBatches;
-    private final ClientPortForwarding clientPorts;
     private final IntFunction<String> callersAddress;
 
     /**
@@ -64,14 +68,11 @@ public final class ForwardingService implements KvService {
      *     over their own protocol
      */
     public ForwardingService(
-            GroupParts group,
-            MethodTable own,
-            ClientPortForwarding clientPorts,
-            IntFunction<String> callersAddress) {
+            GroupParts group, MethodTable own, IntFunction<String> callersAddress) {
+
         this.group = group;
         this.own = own;
         this.ownBatches = group.batches().service(own.failures());
-        this.clientPorts = clientPorts;
         this.callersAddress = callersAddress;
     }
 
@@ -155,6 +156,7 @@ public final class ForwardingService implements KvService {
         private final LongSupplier nanosLeft;
         private final boolean isRepeated;
         final Q request;
+        private int reportPolls;
 
         Call(KvMethod<Q, A> method, Q request, LongSupplier nanosLeft, boolean isRepeated) {
             this.method = method;
@@ -167,7 +169,7 @@ public final class ForwardingService implements KvService {
         final CompletionStage<A> start(KvService local) {
             Optional<Member> leader =
                     method == KvMethod.WRITE ? group.redirectsTo().get() : Optional.empty();
-            if (leader.isPresent() && group.peers().reaches(leader.get().id())) {
+            if (leader.isPresent()) {
                 return forward(
                         leader.get().id(),
                         () ->
@@ -190,18 +192,29 @@ public final class ForwardingService implements KvService {
             if (timeout <= 0) {
                 return CompletableFuture.failedFuture(refusal.get());
             }
-            CompletableFuture<A> answer =
-                    group.peers().reaches(leader)
-                            ? send(leader, timeout)
-                            : clientPorts.call(
-                                    leader.value(), method, request, nanosLeft, isRepeated);
-            return answer.handle(
-                    (reply, failure) -> {
-                        if (failure != null) {
-                            throw failureForCaller(method, refusal.get(), KvFailure.of(failure));
-                        }
-                        return forCaller(reply);
-                    });
+            return send(leader, timeout)
+                    .thenApply(ForwardingService.this::forCaller)
+                    .exceptionallyCompose(
+                            failure -> onFailure(leader, refusal, KvFailure.of(failure)));
+        }
+
+        /**
+         * A call that could not be sent before the leader's report waits for that. One that its
+         * front end repeats does not: it comes again without the requests whose clients have left.
+         */
+        private CompletableFuture<A> onFailure(
+                NodeId leader, Supplier<KvFailure> refusal, KvFailure failure) {
+            boolean isUnsent = !failure.isAnswer() && !failure.detail().getOutcomeUnknown();
+            if (isUnsent
+                    && !isRepeated
+                    && ++reportPolls <= REPORT_POLLS_MAX
+                    && group.peers().isReportPending(leader)) {
+                return CompletableFuture.completedFuture(leader)
+                        .thenComposeAsync(
+                                same -> forward(same, refusal),
+                                retry -> group.scheduler().after(REPORT_POLL_MILLIS, retry));
+            }
+            return CompletableFuture.failedFuture(failureForCaller(method, refusal.get(), failure));
         }
 
         CompletableFuture<A> send(NodeId leader, long timeoutNanos) {
@@ -237,16 +250,16 @@ public final class ForwardingService implements KvService {
     }
 
     /**
-     * The failure to return to the caller. If the leader did not answer, no longer leads, or denies
-     * this node access, the caller gets a refusal that names the leader to try next. If a write may
-     * have taken effect, the caller gets an unknown outcome instead.
+     * The failure to return to the caller. If the leader did not answer, or no longer leads, the
+     * caller gets a refusal that names the leader to try next. If a write may have taken effect,
+     * the caller gets an unknown outcome instead.
      */
     private static KvFailure failureForCaller(
             KvMethod<?, ?> method, KvFailure refusal, KvFailure failure) {
         ErrorDetail detail = failure.detail();
         boolean mayHaveWritten = method == KvMethod.WRITE && detail.getOutcomeUnknown();
         boolean leadsNoMore = detail.getCode().equals(KvErrorCode.NOT_LEADER);
-        if (failure.isAnswer() && !leadsNoMore && !ClientPortForwarding.isDenied(failure)) {
+        if (failure.isAnswer() && !leadsNoMore) {
             return failure;
         }
         if (mayHaveWritten) {

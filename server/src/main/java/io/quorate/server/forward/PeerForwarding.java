@@ -159,9 +159,9 @@ public final class PeerForwarding implements NodeService {
         }
     }
 
-    /** Whether a node takes such calls. One of 0.3.0 takes them only at its client port. */
-    public boolean reaches(NodeId leader) {
-        return peers.reportsBoot(leader);
+    /** Whether calls to a peer are refused only until it has reported its boot, which they name. */
+    boolean isReportPending(NodeId peer) {
+        return peers.isReportPending(peer);
     }
 
     /** Calls the leader. The result fails only with a {@link KvFailure}. */

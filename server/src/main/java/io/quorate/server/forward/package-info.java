@@ -1,8 +1,8 @@
 /**
  * Passes the calls that only the leader serves from a follower to that leader.
  *
- * <p>Begin at {@link ForwardingService}. {@link PeerForwarding} uses the peer transport, and {@link
- * ClientPortForwarding} reaches a leader of 0.3.0 or older.
+ * <p>Begin at {@link ForwardingService}. {@link PeerForwarding} carries the calls over the peer
+ * transport.
  */
 @NullMarked
 package io.quorate.server.forward;

@@ -6,7 +6,6 @@ import io.quorate.server.forward.ForwardingService;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.writable.DryRuns;
-import io.quorate.server.writable.WriteRoute;
 import jakarta.inject.Singleton;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -39,31 +38,23 @@ final class CallPaths {
 
     private final KvGroup group;
     private final NodeCalls nodeCalls;
-
     private final DryRuns dryRuns;
-    private final WriteRoute route;
 
-    CallPaths(KvGroup group, NodeCalls nodeCalls, DryRuns dryRuns, WriteRoute route) {
+    CallPaths(KvGroup group, NodeCalls nodeCalls, DryRuns dryRuns) {
         this.group = group;
         this.nodeCalls = nodeCalls;
-
         this.dryRuns = dryRuns;
-        this.route = route;
     }
 
     /**
      * Builds the chain of services that the calls of one client protocol pass through.
      *
      * @param callers the members' addresses for that protocol
-     * @param main their addresses for the main protocol, over which calls reach a leader of 0.3.0
      */
-    CallPath create(MemberAddresses callers, MemberAddresses main) {
+    CallPath create(MemberAddresses callers) {
         MethodTable handlers = nodeCalls.newTable(callers);
-        ForwardingService forwarding =
-                group.forwardingFor(
-                        handlers,
-                        leader -> route.isMisleading(main.of(leader)) ? "" : main.of(leader),
-                        callers::of);
+        ForwardingService forwarding = group.forwardingFor(handlers, callers::of);
+
         return new CallPath(
                 handlers,
                 forwarding,

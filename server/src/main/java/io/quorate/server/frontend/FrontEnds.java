@@ -93,7 +93,7 @@ public final class FrontEnds implements NodeService {
     public void start() {
         ports.setAdmission(gate.access()::admitsAnonymous);
         MemberAddresses main = addressesOf(ClientProtocols.MAIN);
-        CallPaths.CallPath path = paths.create(main, main);
+        CallPaths.CallPath path = paths.create(main);
         group.peerForwarding()
                 .serve(new PeerForwarding.Services(path.local(), path.batches(), path.dryRuns()));
         config.frontEnds()
@@ -102,7 +102,7 @@ public final class FrontEnds implements NodeService {
                                 open(
                                         protocol,
                                         configured.listen(),
-                                        paths.create(addressesOf(protocol), main),
+                                        paths.create(addressesOf(protocol)),
                                         Optional.empty()));
         // Last, so that a node that answers here has opened the ports of its other protocols.
         open(

@@ -8,13 +8,11 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.server.access.Gate;
-import io.quorate.server.group.KvGroup;
 import io.quorate.server.meter.MeteredCalls;
 import io.quorate.server.meter.Meters;
 import jakarta.inject.Singleton;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /** Decides which calls of the native protocol are requests of clients, and meters those. */
 @Singleton
@@ -26,19 +24,13 @@ final class NativeMetering {
 
     private final Meters meters;
     private final Gate gate;
-    private final KvGroup group;
-    private final Supplier<MeteredCalls.Routing> forwarding = this::forwardingRoute;
 
-    NativeMetering(Meters meters, Gate gate, KvGroup group) {
+    NativeMetering(Meters meters, Gate gate) {
         this.meters = meters;
         this.gate = gate;
-        this.group = group;
     }
 
-    /**
-     * Meters a call that has arrived at a port. A node reads and writes there only if it runs
-     * 0.3.0, and forwards for a client; it then leaves the counting to this node.
-     */
+    /** Meters a call that has arrived at a port. */
     KvService ofCaller(
             String protocol,
             KvCaller caller,
@@ -53,7 +45,7 @@ final class NativeMetering {
                 service,
                 meters.ofNative(),
                 () -> Requester.of(caller, gate.access().identify(caller), protocol),
-                forwards ? forwarding : () -> MeteredCalls.Routing.REDIRECTS);
+                forwards);
     }
 
     /**
@@ -62,7 +54,7 @@ final class NativeMetering {
      */
     KvService ofFrontEnd(String protocol, KvService service) {
         Requester unknown = new Requester("", "", protocol, "");
-        KvService metered = new MeteredCalls(service, meters.ofNative(), () -> unknown, forwarding);
+        KvService metered = new MeteredCalls(service, meters.ofNative(), () -> unknown, true);
         return new KvService() {
             @Override
             public <Q extends Message, A extends Message> CompletionStage<A> call(
@@ -81,14 +73,5 @@ final class NativeMetering {
 
     Meters meters() {
         return meters;
-    }
-
-    private MeteredCalls.Routing forwardingRoute() {
-        boolean isOld =
-                group.database()
-                        .redirectsTo()
-                        .filter(leader -> !group.peerForwarding().reaches(leader.id()))
-                        .isPresent();
-        return isOld ? MeteredCalls.Routing.FORWARDS_TO_OLD_LEADER : MeteredCalls.Routing.FORWARDS;
     }
 }

@@ -17,7 +17,6 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.disk.DiskFullGuard;
-import io.quorate.server.forward.ClientPortForwarding;
 import io.quorate.server.forward.ForwardingService;
 import io.quorate.server.forward.PeerForwarding;
 import io.quorate.server.kv.BatchWrites;
@@ -210,14 +209,11 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     /**
      * Registers the handlers in a table, and returns the service that forwards what they refuse.
      *
-     * @param clientAddress returns the address at which a member serves this group over gRPC; empty
-     *     if it is unknown
-     * @param callersAddress returns that address for the protocol of the service's callers
+     * @param callersAddress returns the address at which a member serves the protocol of the
+     *     service's callers
      */
-    public ForwardingService forwardingFor(
-            MethodTable table,
-            IntFunction<String> clientAddress,
-            IntFunction<String> callersAddress) {
+    public ForwardingService forwardingFor(MethodTable table, IntFunction<String> callersAddress) {
+
         addTo(table);
         NodeConfig config = node.config();
         // Injected faults hit a follower's writes too, so these must pass its handlers.
@@ -231,7 +227,6 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
                         config.engineLimits().proposalTimeout().toNanos(),
                         node.scheduler()),
                 table,
-                new ClientPortForwarding(node.connections(), clientAddress),
                 callersAddress);
     }
 

@@ -3,7 +3,6 @@ package io.quorate.server.group;
 import io.quorate.api.Transport;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.disk.LocalDisk;
-import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
@@ -15,7 +14,6 @@ public record SharedParts(
         NodeConfig config,
         Transport transport,
         PeerDirectory peers,
-        PeerConnections connections,
         LocalDisk disk,
         Readers readers,
         Scheduler scheduler) {}

@@ -149,6 +149,11 @@ final class HistoryService implements NodeService, StatusPart {
                             "if that is a node of another cluster, correct the addresses;"
                                     + " otherwise put its data back, or replace it",
                             "quorate cluster replace " + problem.node());
+            case OLD_RELEASE ->
+                    new Advice(
+                            ConcernKind.OLD_RELEASE,
+                            "stop all nodes and upgrade them together; or, to avoid that outage, upgrade each node to 0.4.0 first",
+                            "");
         };
     }
 }

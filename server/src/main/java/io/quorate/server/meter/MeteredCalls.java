@@ -19,19 +19,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Meters the native calls of one client, with the outcomes and times that it sees.
  *
- * @param routing how this node would pass on a write now
+ * @param forwards whether this node forwards a call that only the leader can serve
  */
 public record MeteredCalls(
-        KvService target, RequestMeter meter, Supplier<Requester> sender, Supplier<Routing> routing)
+        KvService target, RequestMeter meter, Supplier<Requester> sender, boolean forwards)
         implements KvService {
-
-    /** What a node does with a call that only the leader can serve. */
-    public enum Routing {
-        REDIRECTS,
-        FORWARDS,
-        /** It forwards to a leader of 0.3.0, which counts the call as one of its own clients. */
-        FORWARDS_TO_OLD_LEADER
-    }
 
     public static RequestKind kindOf(KvMethod<?, ?> method) {
         if (method == KvMethod.WRITE) {
@@ -48,33 +40,26 @@ public record MeteredCalls(
     public <Q extends Message, A extends Message> CompletionStage<A> call(
             KvMethod<Q, A> method, Q request) {
         long startNanos = meter.nanoTime();
-        Routing route = routing.get();
         return target.call(method, request)
                 .whenComplete(
                         (reply, failure) ->
                                 record(
                                         method,
                                         new NativeRequest(sender, request, reply),
-                                        outcome(method, route, failure),
+                                        outcome(method, forwards, failure),
                                         startNanos));
     }
 
     private static RequestOutcome outcome(
-            KvMethod<?, ?> method, Routing route, @Nullable Throwable failure) {
+            KvMethod<?, ?> method, boolean forwards, @Nullable Throwable failure) {
         RequestOutcome outcome =
                 failure == null ? RequestOutcome.OK : RequestOutcome.of(KvFailure.of(failure));
-        return switch (outcome) {
-            case OK, CONFLICT, INVALID ->
-                    route == Routing.FORWARDS_TO_OLD_LEADER && method == KvMethod.WRITE
-                            ? RequestOutcome.FORWARDED
-                            : outcome;
-            // A node that forwards names the leader only if it has not reached it.
-            case REDIRECTED ->
-                    route == Routing.REDIRECTS || kindOf(method) == RequestKind.OTHER
-                            ? outcome
-                            : RequestOutcome.REFUSED;
-            default -> outcome;
-        };
+        // A node that forwards names the leader only if it has not reached it.
+        return outcome == RequestOutcome.REDIRECTED
+                        && forwards
+                        && kindOf(method) != RequestKind.OTHER
+                ? RequestOutcome.REFUSED
+                : outcome;
     }
 
     private void record(
@@ -113,7 +98,7 @@ public record MeteredCalls(
                 record(
                         method,
                         new NativeRequest(sender, request, reply),
-                        outcome(method, Routing.REDIRECTS, failure),
+                        outcome(method, false, failure),
                         startNanos);
             }
         }

@@ -2,7 +2,6 @@ package io.quorate.server.observe;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.NodeId;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
@@ -11,7 +10,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -41,7 +39,7 @@ final class LearnerLag implements NodeInfoPart {
     @Inject
     LearnerLag(ConsensusEngine engine, PeerDirectory peers, Scheduler scheduler) {
         this(engine::status, scheduler::nanoTime);
-        peers.onReport(this::onReport);
+        peers.onReport((peer, info) -> onReport(info));
     }
 
     LearnerLag(Supplier<EngineStatus> engine, LongSupplier nanoTime) {
@@ -56,13 +54,10 @@ final class LearnerLag implements NodeInfoPart {
         info.setDecidedAsLeader(status.leading() ? status.decided() : 0);
     }
 
-    void onReport(NodeId peer, NodeInfo info) {
+    void onReport(NodeInfo info) {
         EngineStatus status = engine.get();
         if (info.getDecidedAsLeader() > 0) {
             mark(info.getDecidedAsLeader(), status);
-        } else if (!info.hasDecidedAsLeader() && status.leader().equals(Optional.of(peer))) {
-            // A leader of 0.3.0 does not say, so only the engine's knowledge counts.
-            mark(status.decided(), status);
         } else {
             dropReached(status);
         }

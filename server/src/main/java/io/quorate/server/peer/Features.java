@@ -23,12 +23,6 @@ import java.util.stream.Stream;
  */
 public record Features(Map<ProgramId, String> jars) {
 
-    /**
-     * The features of a build without programs. Every later build has at least the program {@code
-     * ttl}.
-     */
-    public static final Features NONE = new Features(Map.of());
-
     /** The program that stores the users. */
     public static final String USERS_PROGRAM = "quorate-users";
 

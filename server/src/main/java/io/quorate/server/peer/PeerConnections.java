@@ -7,7 +7,6 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
-import io.quorate.kv.protocol.Reach;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.thread.Scheduler;
 import java.util.ArrayList;
@@ -23,33 +22,19 @@ import java.util.stream.Stream;
 
 /**
  * The connections of this node to the client ports of other nodes, one for each address. They carry
- * forwarded calls, the polls for the cluster's status page, and other requests to nodes that do not
- * go over the peer transport. Thread-safe.
+ * the polls for the cluster's status page, and other requests to nodes that do not go over the peer
+ * transport. Thread-safe.
  */
 public final class PeerConnections implements AutoCloseable {
     /** An idle connection, such as one to a removed member, is closed after this time. */
     private static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
-    private static final long PROBE_PAUSE_MILLIS = 1_000;
-
-    /**
-     * A connection to one node's client port.
-     *
-     * @param reach tracks whether forwarded calls reach the node
-     */
-    public record Peer(KvConnection connection, Reach reach) {
-        private void close() {
-            reach.close();
-            connection.close();
-        }
-    }
-
     private static final class Entry {
-        final CompletableFuture<Peer> peer;
+        final CompletableFuture<KvConnection> connection;
         long usedNanos;
 
-        Entry(CompletableFuture<Peer> peer) {
-            this.peer = peer;
+        Entry(CompletableFuture<KvConnection> connection) {
+            this.connection = connection;
         }
     }
 
@@ -89,41 +74,36 @@ public final class PeerConnections implements AutoCloseable {
      * The connection to an address. If the connection is backing off after a failure, it reconnects
      * at once.
      */
-    public CompletableFuture<Peer> to(String address) {
+    CompletableFuture<KvConnection> to(String address) {
         return entry(address)
                 .thenApply(
-                        peer -> {
-                            peer.connection().reconnect();
-                            return peer;
+                        connection -> {
+                            connection.reconnect();
+                            return connection;
                         });
     }
 
-    private synchronized CompletableFuture<Peer> entry(String address) {
+    private synchronized CompletableFuture<KvConnection> entry(String address) {
         if (closed) {
             return CompletableFuture.failedFuture(
                     KvFailure.silence(KvErrorCode.CLOSED, "this node is stopping", false));
         }
         Entry entry = byAddress.get(address);
-        if (entry == null || entry.peer.isCompletedExceptionally()) {
-            entry = new Entry(CompletableFuture.supplyAsync(() -> peer(address), connector));
+        if (entry == null || entry.connection.isCompletedExceptionally()) {
+            entry =
+                    new Entry(
+                            CompletableFuture.supplyAsync(() -> connect.apply(address), connector));
             byAddress.put(address, entry);
         }
         entry.usedNanos = scheduler.nanoTime();
-        return entry.peer;
-    }
-
-    private Peer peer(String address) {
-        KvConnection connection = connect.apply(address);
-        return new Peer(
-                connection,
-                new Reach(connection, probe -> scheduler.after(PROBE_PAUSE_MILLIS, probe)));
+        return entry.connection;
     }
 
     /** Makes one call at an address. Never blocks. */
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
             String address, KvMethod<Q, A> method, Q request, long timeoutNanos) {
         return to(address)
-                .thenCompose(peer -> peer.connection().call(method, request, timeoutNanos));
+                .thenCompose(connection -> connection.call(method, request, timeoutNanos));
     }
 
     /** Makes later calls open new connections, which present the node's new credentials. */
@@ -148,7 +128,7 @@ public final class PeerConnections implements AutoCloseable {
             retired.removeAll(removed);
             byAddress.values().removeAll(removed);
         }
-        removed.forEach(entry -> entry.peer.thenAccept(Peer::close));
+        removed.forEach(entry -> entry.connection.thenAccept(KvConnection::close));
     }
 
     @Override

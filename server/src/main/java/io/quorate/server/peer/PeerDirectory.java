@@ -165,14 +165,13 @@ public final class PeerDirectory {
     }
 
     private boolean isCurrent(NodeId member, List<PeerLink> links) {
-        long connection = featuresConnection.getOrDefault(member, -1L);
         return member.equals(self)
                 || links.stream()
                         .anyMatch(
                                 link ->
                                         link.peer().equals(member)
                                                 && link.connected()
-                                                && link.connects() == connection);
+                                                && hasReportedOver(link));
     }
 
     /** A number that differs between the starts of this node. */
@@ -180,12 +179,18 @@ public final class PeerDirectory {
         return ownBoot;
     }
 
-    /**
-     * Whether a peer's build reports its boot. Those of 0.3.0 and older do not, and have no
-     * namespaces.
-     */
-    public boolean reportsBoot(NodeId peer) {
-        return isFollower || boots.containsKey(peer);
+    /** Whether a peer is connected, and has yet to report over that connection. */
+    public boolean isReportPending(NodeId peer) {
+        return transport.links().stream()
+                .anyMatch(
+                        link ->
+                                link.peer().equals(peer)
+                                        && link.connected()
+                                        && !hasReportedOver(link));
+    }
+
+    private boolean hasReportedOver(PeerLink link) {
+        return featuresConnection.getOrDefault(link.peer(), -1L) == link.connects();
     }
 
     /**
@@ -193,7 +198,7 @@ public final class PeerDirectory {
      * it is asked at once.
      */
     public Optional<Long> bootOver(PeerLink link) {
-        if (featuresConnection.getOrDefault(link.peer(), -1L) != link.connects()) {
+        if (!hasReportedOver(link)) {
             onNewConnection.run();
             return Optional.empty();
         }
@@ -266,7 +271,7 @@ public final class PeerDirectory {
      * The address at which a node serves an additional client protocol, as it has last announced
      * it; empty if it does not serve the protocol.
      *
-     * @param fallback the address for a node that has announced none, such as one of an older build
+     * @param fallback the address for a node that has announced none yet
      */
     public String frontEndAddress(NodeId node, String protocol, String fallback) {
         Map<String, String> announced = frontEnds.get(node);
@@ -298,14 +303,7 @@ public final class PeerDirectory {
 
     /** Whether a peer has recently reported that it has no space even for deletions. */
     public boolean isDiskExhausted(NodeId peer) {
-        // An earlier release does not say, and cannot get space back while its disk is full.
-        return recent(peer)
-                .filter(
-                        info ->
-                                info.hasDiskExhausted()
-                                        ? info.getDiskExhausted()
-                                        : info.getDiskFull())
-                .isPresent();
+        return recent(peer).filter(NodeInfo::getDiskExhausted).isPresent();
     }
 
     /** Whether a peer has recently reported that writes could fill its disk within seconds. */

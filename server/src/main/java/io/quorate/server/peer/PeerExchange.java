@@ -81,7 +81,6 @@ public final class PeerExchange implements NodeService {
     private final Transport transport;
     private final PeerSender sender;
     private final PeerDirectory directory;
-    private final LegacyExchange legacy;
     private final List<NodeInfoPart> parts;
     private final Scheduler scheduler;
     private final Map<NodeId, Polls> polls = new HashMap<>();
@@ -91,13 +90,11 @@ public final class PeerExchange implements NodeService {
             NodeConfig config,
             Transport transport,
             PeerDirectory directory,
-            LegacyExchange legacy,
             List<NodeInfoPart> parts,
             Scheduler scheduler) {
         this.transport = transport;
         this.sender = new PeerSender(config, transport);
         this.directory = directory;
-        this.legacy = legacy;
         this.parts = parts;
         this.scheduler = scheduler;
         // Starts above the request IDs of an earlier boot, whose responses may still be in
@@ -139,15 +136,11 @@ public final class PeerExchange implements NodeService {
 
     private void poll(PeerLink link) {
         if (!link.connected()) {
-            legacy.disconnected(link.peer());
             return;
         }
         Polls peer = pollsOf(link);
         long sinceMillis = TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - peer.sentNanos);
         if (isUrgent(link) || sinceMillis >= PERIOD_MILLIS - SHORT_PERIOD_MILLIS / 2) {
-            if (!peer.answered && peer.sent > 0) {
-                legacy.poll(link);
-            }
             request(link.peer(), peer, false);
         }
     }
@@ -234,7 +227,6 @@ public final class PeerExchange implements NodeService {
             directory.record(from, peer.connection, info);
             peer.acceptedId = info.getRequestId();
             peer.answered = true;
-            legacy.superseded(from);
         }
     }
 }

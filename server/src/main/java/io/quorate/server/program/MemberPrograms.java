@@ -56,10 +56,6 @@ public final class MemberPrograms {
         return status.membership().members().stream().map(Member::id).toList();
     }
 
-    boolean runsOldBuild(NodeId member) {
-        return peers.features(member).equals(Optional.of(Features.NONE));
-    }
-
     /** The programs that have ever been called, except those that no node has any more. */
     List<ProgramId> inUse() {
         Set<String> present = names();
@@ -215,14 +211,7 @@ public final class MemberPrograms {
                     + program
                     + ": start it, upgrade it, or remove it from the cluster";
         }
-        return "node "
-                + member
-                + " lacks "
-                + program
-                + ": "
-                + (features.get().equals(Features.NONE)
-                        ? "upgrade it, since its build runs no programs"
-                        : advice(program));
+        return "node " + member + " lacks " + program + ": " + advice(program);
     }
 
     /** Advises how to give a node a program. */

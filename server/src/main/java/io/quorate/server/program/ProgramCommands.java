@@ -103,7 +103,10 @@ public final class ProgramCommands {
     private CompletionStage<KvCommand.Run> attempt(ProgramCall call, long startNanos) {
         EngineStatus status = engine.status();
         if (!status.leading()) {
-            return CompletableFuture.failedStage(refusalOfFollower(call, status));
+            return CompletableFuture.failedStage(
+                    new ConsensusError.NotLeader(
+                                    status.leader().flatMap(status.membership()::member))
+                            .asException());
         }
         List<NodeId> ids = MemberPrograms.idsOf(status);
         Optional<ProgramId> program = members.common(call.program(), ids);
@@ -124,18 +127,5 @@ public final class ProgramCommands {
                 program.isPresent()
                         ? new ConsensusError.Timeout(REPORT_TIMEOUT).asException()
                         : new ProgramMissingException(members.problem(call.program(), ids)));
-    }
-
-    /**
-     * The error with which a follower refuses a call: usually a redirect to the leader. But a
-     * leader whose build does not support programs could not tell the client why the call fails. In
-     * that case, the follower itself reports that the leader lacks the program.
-     */
-    private RuntimeException refusalOfFollower(ProgramCall call, EngineStatus status) {
-        Optional<NodeId> old = status.leader().filter(members::runsOldBuild);
-        return old.isPresent()
-                ? new ProgramMissingException(members.problem(call.program(), List.of(old.get())))
-                : new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member))
-                        .asException();
     }
 }

@@ -49,9 +49,7 @@ public final class RecordCalls {
         this.group = group;
         this.own =
                 group.forwardingFor(
-                        new MethodTable(new Failures(member -> "", whyNobodyLeads)),
-                        member -> "",
-                        member -> "");
+                        new MethodTable(new Failures(member -> "", whyNobodyLeads)), member -> "");
         this.loop = new SchedulerLoop(group.node().scheduler());
         this.retrying = new ProgramCalls(new LeaderFirst(), loop);
     }
@@ -101,22 +99,22 @@ public final class RecordCalls {
         return CompletableFuture.allOf(
                 group.engine().status().membership().members().stream()
                         .map(Member::id)
-                        .filter(this::isReachablePeer)
+                        .filter(this::isPeer)
                         .map(peer -> queryAt(peer).handle((reply, failure) -> peer))
                         .toArray(CompletableFuture<?>[]::new));
     }
 
     /** Asks the leader first, so that a node that lags need not catch up before it serves. */
     private CompletionStage<QueryReply> query() {
-        Optional<NodeId> leader = group.engine().status().leader().filter(this::isReachablePeer);
+        Optional<NodeId> leader = group.engine().status().leader().filter(this::isPeer);
         return leader.isPresent()
                 ? queryAt(leader.get())
                         .exceptionallyCompose(failure -> own.call(KvMethod.QUERY, query))
                 : own.call(KvMethod.QUERY, query);
     }
 
-    private boolean isReachablePeer(NodeId node) {
-        return !node.equals(self) && group.peerForwarding().reaches(node);
+    private boolean isPeer(NodeId node) {
+        return !node.equals(self);
     }
 
     private CompletableFuture<QueryReply> queryAt(NodeId peer) {

@@ -43,6 +43,8 @@ public enum ConcernKind {
     MEMBER_LIST,
     /** A node with a member's number has another history, or has lost its data. */
     OTHER_HISTORY,
+    /** A member runs a release that is too old to be served. */
+    OLD_RELEASE,
     /** Two members differ in a setting that safety needs equal. */
     SETTINGS_DIFFER,
     /** A change of engine makes no progress. */

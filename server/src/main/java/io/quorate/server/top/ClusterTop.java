@@ -97,11 +97,9 @@ public final class ClusterTop {
 
     private CompletableFuture<TopReply> ask(NodeId peer, TopRequest request) {
         TopReply missing = TopReply.newBuilder().addMissingNodes(peer.value()).build();
-        return group.peerForwarding().reaches(peer)
-                ? group.peerForwarding()
-                        .call(peer, KvMethod.TOP, request, PEER_TIMEOUT_NANOS)
-                        .exceptionally(failure -> missing)
-                : CompletableFuture.completedFuture(missing);
+        return group.peerForwarding()
+                .call(peer, KvMethod.TOP, request, PEER_TIMEOUT_NANOS)
+                .exceptionally(failure -> missing);
     }
 
     private CompletableFuture<Void> refreshKeys(boolean withKeys) {

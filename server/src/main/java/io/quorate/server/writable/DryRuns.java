@@ -70,19 +70,6 @@ public final class DryRuns {
         return service;
     }
 
-    /** Who has sent a reply, if that is not the given member of this cluster. */
-    Optional<String> stranger(WriteReply reply, int member) {
-        String[] nameAndHistory = reply.getReply().toStringUtf8().split("\n", 2);
-        String name = nameAndHistory[0];
-        if (!name.equals(nameOf(member))) {
-            return Optional.of(name);
-        }
-        // During an upgrade, either node may not know its history yet.
-        String id = nameAndHistory.length == 2 ? nameAndHistory[1] : "";
-        boolean differs = !id.isEmpty() && history.filter(gate -> gate.isOther(id)).isPresent();
-        return differs ? Optional.of(name + " with another history") : Optional.empty();
-    }
-
     private String historyId() {
         return history.flatMap(gate -> gate.status().id()).orElse("");
     }
@@ -113,6 +100,7 @@ public final class DryRuns {
         if (noSpace.isPresent()) {
             throw noSpace.get().asException();
         }
+        // A follower of 0.4.0 that asks at the client port checks who has answered.
         WriteReply reply =
                 WriteReply.newBuilder()
                         .setReply(

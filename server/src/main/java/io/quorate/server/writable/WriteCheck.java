@@ -100,7 +100,7 @@ public final class WriteCheck implements StatusPart {
         boolean forwards = config.forwards() || !program.equals(PLAIN);
         Predicate<Finding> counts =
                 finding -> forwards || finding.obstacle().kind() != Kind.FORWARDING;
-        return route.obstacle(program, forwards).thenApply(found -> found.filter(counts));
+        return route.obstacle(program).thenApply(found -> found.filter(counts));
     }
 
     private Optional<NodeId> leader() {

@@ -30,8 +30,6 @@ import io.quorate.server.kv.FakeEngine;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.peer.Features;
-import io.quorate.server.peer.LegacyExchange;
-import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.PeerExchange;
 import io.quorate.server.thread.Readers;
@@ -69,27 +67,18 @@ final class ModelNode implements Scheduler {
         Wire wire = new Wire();
         Features features = Features.of(store.programs().available(), !config.allowsDowngrade());
         PeerDirectory peers = new PeerDirectory(id, features, wire, this);
-        PeerConnections noClientPorts = new PeerConnections(null, Runnable::run, this);
         KvGroup group =
                 new KvGroup(
                         new SharedParts(
-                                config,
-                                wire,
-                                peers,
-                                noClientPorts,
-                                () -> false,
-                                new Readers(Runnable::run),
-                                this),
+                                config, wire, peers, () -> false, new Readers(Runnable::run), this),
                         0,
                         engine,
                         store);
         this.clocks = group.clocks();
         this.database = group.database();
         group.addTo(calls);
-        LegacyExchange legacy =
-                new LegacyExchange(config, wire, engine, peers, noClientPorts, this);
         group.start();
-        new PeerExchange(config, wire, peers, legacy, List.of(), this).start();
+        new PeerExchange(config, wire, peers, List.of(), this).start();
         after(10 * APPLY_MILLIS, () -> every(10 * APPLY_MILLIS, this::applyLog));
     }
 

@@ -3,23 +3,19 @@ package io.quorate.server.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.quorate.api.ReservedGroups;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.KvCaller;
-import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.kv.protocol.KvSink;
-import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.kv.BatchWrites;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
-import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.TestPeers;
-import io.quorate.server.thread.ManualScheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,282 +24,213 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Forwarding to a leader of 0.3.0, which has reported no boot. */
+/** Node 1 forwards to node 2, in virtual time. */
 class ForwardingServiceTest {
-
-    private static KvFailure notLeader() {
-        return KvFailure.answer(
-                ErrorDetail.newBuilder()
-                        .setCode("NOT_LEADER")
-                        .setLeader(2)
-                        .setLeaderClientAddress("over-thrift:2")
-                        .build());
-    }
-
-    /** Ends every call in one way. */
-    private class End implements KvService, KvConnection {
-        private final String name;
-        private final @Nullable KvFailure failure;
-
-        End(String name, @Nullable KvFailure failure) {
-            this.name = name;
-            this.failure = failure;
-        }
-
-        private <A extends Message> CompletableFuture<A> end(KvMethod<?, A> method) {
-            asked.add(name);
-            return failure == null
-                    ? CompletableFuture.completedFuture(method.reply())
-                    : CompletableFuture.failedFuture(failure);
-        }
-
-        @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
-            return end(method);
-        }
-
-        @Override
-        public <Q extends Message, A extends Message> CompletableFuture<A> call(
-                KvMethod<Q, A> method, Q request, long timeoutNanos) {
-            return end(method);
-        }
-
-        @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
-            throw new AssertionError("no stream is opened");
-        }
-
-        @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, int replies, KvSink<A> sink) {
-            throw new AssertionError("no stream is opened");
-        }
-
-        @Override
-        public void reconnect() {}
-
-        @Override
-        public void close() {
-            asked.add("close " + name);
-        }
-
-        @Override
-        public void awaitEnd() {}
-    }
+    private static final String DONE = "done";
+    private static final String NOT_LEADER = "NOT_LEADER";
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final KvCaller CALLER =
+            new KvCaller(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     private final List<String> asked = new ArrayList<>();
-    private final ManualScheduler scheduler = new ManualScheduler(0);
-    private PeerConnections connections;
-    private TestPeers.Peer node;
+    private TestPeers peers;
+    private ForwardingService service;
+    private String ownAnswer = NOT_LEADER;
+    private String leadersAnswer = DONE;
+    private int knownLeader = 2;
 
     @BeforeEach
-    void startNode(@TempDir Path directory) throws IOException {
-        node = new TestPeers(directory).startSilent(1, 0);
+    void startNodes(@TempDir Path directory) throws IOException {
+        peers = new TestPeers(directory);
+        TestPeers.Peer node = peers.start(1, 0);
+        service =
+                new ForwardingService(
+                        new ForwardingService.GroupParts(
+                                Optional::empty,
+                                new BatchWrites(
+                                        null,
+                                        null,
+                                        Programs.of(),
+                                        KvLimits.DEFAULT,
+                                        null,
+                                        node.scheduler()),
+                                forwardingOf(node),
+                                TIMEOUT.toNanos(),
+                                node.scheduler()),
+                        handlers("own"),
+                        member -> "");
+        startLeader();
+        peers.advance(500);
     }
 
-    private ForwardingService service(@Nullable KvFailure own, @Nullable KvFailure leader) {
-        return before(new End("own", own), leader);
+    private void startLeader() {
+        MethodTable handlers = handlers("leader");
+        forwardingOf(peers.start(2, 0))
+                .serve(new PeerForwarding.Services(handlers, handlers, handlers));
     }
 
-    private ForwardingService before(KvService own, @Nullable KvFailure leader) {
-        connections =
-                new PeerConnections(address -> new End(address, leader), Runnable::run, scheduler);
-        IntFunction<String> addresses = member -> member == 2 ? "leader:2" : "";
-        return over(own, new ClientPortForwarding(connections, addresses));
+    private void restartLeaderWithoutItsReport() {
+        peers.lost = envelope -> envelope.group() == ReservedGroups.NODE_INFO;
+        startLeader();
     }
 
-    private ForwardingService over(KvService own, ClientPortForwarding ports) {
+    private static PeerForwarding forwardingOf(TestPeers.Peer node) {
+        PeerForwarding forwarding =
+                new PeerForwarding(
+                        node.config(), 0, node.wire(), node.directory(), node.scheduler());
+        forwarding.start();
+        return forwarding;
+    }
+
+    private MethodTable handlers(String name) {
         MethodTable table = new MethodTable(new Failures(member -> ""));
-        table.onCall(KvMethod.WRITE, request -> own.call(KvMethod.WRITE, request));
-        table.onCall(KvMethod.GET, request -> own.call(KvMethod.GET, request));
-        return new ForwardingService(
-                new ForwardingService.GroupParts(
-                        Optional::empty,
-                        new BatchWrites(
-                                null, null, Programs.of(), KvLimits.DEFAULT, null, scheduler),
-                        new PeerForwarding(
-                                node.config(), 0, node.wire(), node.directory(), scheduler),
-                        TimeUnit.MINUTES.toNanos(1),
-                        scheduler),
-                table,
-                ports,
-                member -> "");
+        table.onCall(KvMethod.WRITE, request -> answer(name, KvMethod.WRITE));
+        table.onCall(KvMethod.GET, request -> answer(name, KvMethod.GET));
+        return table;
     }
 
-    private static <Q extends Message> String outcome(KvService service, KvMethod<Q, ?> method) {
-        return service.call(method, method.request())
+    private <A extends Message> CompletionStage<A> answer(String name, KvMethod<?, A> method) {
+        asked.add(name);
+        String code = name.equals("own") ? ownAnswer : leadersAnswer;
+        return code.equals(DONE)
+                ? CompletableFuture.completedFuture(method.reply())
+                : CompletableFuture.failedFuture(
+                        KvFailure.answer(
+                                ErrorDetail.newBuilder()
+                                        .setCode(code)
+                                        .setLeader(knownLeader)
+                                        .build()));
+    }
+
+    private static <Q extends Message> CompletableFuture<String> call(
+            KvService at, KvMethod<Q, ?> method, Q request) {
+        return at.call(method, request)
                 .handle(
                         (reply, failure) ->
-                                failure == null ? "done" : KvFailure.of(failure).detail().getCode())
-                .toCompletableFuture()
-                .join();
+                                failure == null ? DONE : KvFailure.of(failure).detail().getCode())
+                .toCompletableFuture();
+    }
+
+    private static CompletableFuture<String> write(KvService at) {
+        return call(at, KvMethod.WRITE, KvMethod.WRITE.request());
+    }
+
+    private CompletableFuture<String> read() {
+        return call(service, KvMethod.GET, KvMethod.GET.request());
     }
 
     @Test
     void onlyCallsForTheLeaderGoToIt() {
-        assertThat(outcome(service(null, null), KvMethod.WRITE)).isEqualTo("done");
-        assertThat(asked).containsExactly("own");
-        asked.clear();
-        assertThat(outcome(service(failure("CONFLICT"), null), KvMethod.WRITE))
-                .isEqualTo("CONFLICT");
-        assertThat(asked).containsExactly("own");
-        asked.clear();
-        assertThat(outcome(service(notLeader(), null), KvMethod.WRITE)).isEqualTo("done");
-        assertThat(asked).containsExactly("own", "leader:2");
-    }
+        for (String answer : List.of(DONE, "CONFLICT")) {
+            ownAnswer = answer;
+            assertThat(write(service)).isCompletedWithValue(answer);
+        }
+        assertThat(asked).containsExactly("own", "own");
 
-    private static KvFailure failure(String code) {
-        return KvFailure.answer(ErrorDetail.newBuilder().setCode(code).build());
+        ownAnswer = NOT_LEADER;
+        assertThat(write(service)).isCompletedWithValue(DONE);
+        assertThat(asked).containsExactly("own", "own", "own", "leader");
     }
 
     @Test
     void theLeadersAnswerIsTheAnswer() {
-        assertThat(outcome(service(notLeader(), failure("TOO_OLD")), KvMethod.GET))
-                .isEqualTo("TOO_OLD");
-        assertThat(outcome(service(notLeader(), failure("OUTCOME_UNKNOWN")), KvMethod.WRITE))
-                .isEqualTo("OUTCOME_UNKNOWN");
+        leadersAnswer = "TOO_OLD";
+        assertThat(read()).isCompletedWithValue("TOO_OLD");
+        leadersAnswer = "OUTCOME_UNKNOWN";
+        assertThat(write(service)).isCompletedWithValue("OUTCOME_UNKNOWN");
     }
 
     @Test
     void nothingIsForwardedTwice() {
-        assertThat(outcome(service(notLeader(), failure("NOT_LEADER")), KvMethod.WRITE))
-                .isEqualTo("NOT_LEADER");
-        assertThat(asked).containsExactly("own", "leader:2");
+        leadersAnswer = NOT_LEADER;
+        assertThat(write(service)).isCompletedWithValue(NOT_LEADER);
+        assertThat(asked).containsExactly("own", "leader");
     }
 
     @Test
     void onlyAWriteSentToASilentLeaderIsUnknown() {
-        KvFailure sent = KvFailure.silence("UNAVAILABLE", "", true);
-        KvFailure unsent = KvFailure.silence("UNAVAILABLE", "", false);
-        assertThat(outcome(service(notLeader(), sent), KvMethod.WRITE))
-                .isEqualTo("OUTCOME_UNKNOWN");
-        assertThat(outcome(service(notLeader(), unsent), KvMethod.WRITE)).isEqualTo("NOT_LEADER");
-        assertThat(outcome(service(notLeader(), sent), KvMethod.GET)).isEqualTo("NOT_LEADER");
+        peers.lost = envelope -> true;
+        CompletableFuture<String> write = write(service);
+        CompletableFuture<String> read = read();
+        peers.advance(TIMEOUT.toMillis() + 100);
+
+        assertThat(write).isCompletedWithValue("OUTCOME_UNKNOWN");
+        assertThat(read).isCompletedWithValue(NOT_LEADER);
     }
 
     @Test
-    void leaderThatDoesNotLetThisNodeInIsNamedToTheCaller() {
-        for (String code : List.of("UNAUTHENTICATED", "PERMISSION_DENIED")) {
-            assertThat(outcome(service(notLeader(), failure(code)), KvMethod.WRITE))
-                    .isEqualTo("NOT_LEADER");
-        }
-    }
-
-    /** Only a sign of life is asked of it, in the background. */
-    @Test
-    void noCallWaitsForALeaderThatCannotBeReached() {
-        KvFailure unsent = KvFailure.silence("UNAVAILABLE", "", false);
-        ForwardingService service = service(notLeader(), unsent);
-        assertThat(outcome(service, KvMethod.WRITE)).isEqualTo("NOT_LEADER");
-        asked.clear();
-        for (int i = 0; i < 10; i++) {
-            assertThat(outcome(service, KvMethod.WRITE)).isEqualTo("NOT_LEADER");
-        }
-        assertThat(asked).filteredOn("leader:2"::equals).hasSizeLessThan(5);
+    void noCallWaitsForALeaderThatIsDown() {
+        peers.stop(2);
+        assertThat(write(service)).isCompletedWithValue(NOT_LEADER);
     }
 
     @Test
     void nothingIsForwardedForACallerWhoWaitsNoLonger() {
-        KvCaller caller = new KvCaller(Optional.empty(), Optional.empty(), Optional.empty(), false);
-        ForwardingService service = service(notLeader(), null);
-        assertThat(outcome(service.to(caller.waiting(Duration.ZERO), () -> false), KvMethod.WRITE))
-                .isEqualTo("NOT_LEADER");
+        assertThat(write(service.to(CALLER.waiting(Duration.ZERO), () -> false)))
+                .isCompletedWithValue(NOT_LEADER);
         assertThat(asked).containsExactly("own");
-        assertThat(
-                        outcome(
-                                service.to(caller.waiting(Duration.ofDays(1)), () -> false),
-                                KvMethod.WRITE))
-                .isEqualTo("done");
-    }
-
-    /** A service whose connection to the leader is made when {@code connected} completes. */
-    private ForwardingService connecting(CompletableFuture<Void> connected) {
-        End leader =
-                new End("leader:2", null) {
-                    @Override
-                    public boolean isConnected() {
-                        return connected.isDone();
-                    }
-
-                    @Override
-                    public <Q extends Message, A extends Message> CompletableFuture<A> call(
-                            KvMethod<Q, A> method, Q request, long timeoutNanos) {
-                        return connected.thenApply(
-                                done -> {
-                                    asked.add(method.name());
-                                    return method.reply();
-                                });
-                    }
-                };
-        return over(
-                new End("own", notLeader()),
-                new ClientPortForwarding(
-                        new PeerConnections(address -> leader, Runnable::run, scheduler),
-                        member -> "leader:2"));
+        assertThat(write(service.to(CALLER.waiting(Duration.ofDays(1)), () -> false)))
+                .isCompletedWithValue(DONE);
     }
 
     @Test
-    void writeIsDroppedIfItsCallerGivesUpWhileTheConnectionIsMade() {
-        KvCaller caller = new KvCaller(Optional.empty(), Optional.empty(), Optional.empty(), false);
-        CompletableFuture<Void> connected = new CompletableFuture<>();
-        ForwardingService service = connecting(connected);
+    void aWriteWaitsForTheLeadersReportUnlessItsCallerGivesUp() {
+        restartLeaderWithoutItsReport();
         AtomicBoolean hasGivenUp = new AtomicBoolean();
-        var dropped =
-                service.to(caller, hasGivenUp::get).call(KvMethod.WRITE, KvMethod.WRITE.request());
-        var awaited =
-                service.to(caller, () -> false).call(KvMethod.WRITE, KvMethod.WRITE.request());
+        CompletableFuture<String> dropped = write(service.to(CALLER, hasGivenUp::get));
+        CompletableFuture<String> awaited = write(service.to(CALLER, () -> false));
+        peers.advance(600);
+        assertThat(awaited).isNotDone();
 
         hasGivenUp.set(true);
-        connected.complete(null);
+        peers.lost = envelope -> false;
+        peers.advance(500);
 
-        assertThat(dropped).isCompletedExceptionally();
-        assertThat(awaited).isCompleted();
-        assertThat(asked).containsOnlyOnce("Write");
+        assertThat(dropped).isCompletedWithValue(NOT_LEADER);
+        assertThat(awaited).isCompletedWithValue(DONE);
+        assertThat(asked).containsOnlyOnce("leader");
     }
 
     @Test
-    void batchThatHasWaitedForTheConnectionGoesBackToItsFrontEnd() {
-        CompletableFuture<Void> connected = new CompletableFuture<>();
+    void aWriteThatTheFormerBootMayHaveServedIsNotSentToTheNextOne() {
+        peers.lost = envelope -> envelope.from().value() == 2;
+        CompletableFuture<String> write = write(service);
+        restartLeaderWithoutItsReport();
+        peers.advance(300);
+        peers.lost = envelope -> false;
+        peers.advance(1_000);
+
+        assertThat(write).isCompletedWithValue("OUTCOME_UNKNOWN");
+        assertThat(asked).containsOnlyOnce("leader");
+    }
+
+    @Test
+    void theWaitForAReportEnds() {
+        restartLeaderWithoutItsReport();
+        CompletableFuture<String> write = write(service);
+        peers.advance(3_000);
+
+        assertThat(write).isCompletedWithValue(NOT_LEADER);
+    }
+
+    @Test
+    void aWriteThatItsFrontEndRepeatsDoesNotWaitForTheReport() {
+        restartLeaderWithoutItsReport();
         WriteRequest.Builder batch = WriteRequest.newBuilder();
         batch.getSessionBuilder().setSequence(1);
-        var unknown =
-                connecting(connected)
-                        .call(KvMethod.WRITE, batch.build())
-                        .handle(
-                                (reply, failure) ->
-                                        KvFailure.of(failure).detail().getOutcomeUnknown());
 
-        connected.complete(null);
-
-        assertThat(unknown).isCompletedWithValue(false);
-        assertThat(asked).containsExactly("own", "Ping");
+        assertThat(call(service, KvMethod.WRITE, batch.build())).isCompletedWithValue(NOT_LEADER);
     }
 
     @Test
     void nodeThatKnowsNoLeaderRefuses() {
-        assertThat(outcome(service(failure("NOT_LEADER"), null), KvMethod.WRITE))
-                .isEqualTo("NOT_LEADER");
+        knownLeader = 0;
+        assertThat(write(service)).isCompletedWithValue(NOT_LEADER);
         assertThat(asked).containsExactly("own");
-    }
-
-    @Test
-    void connectionsAreKeptUntilTheEnd() {
-        ForwardingService service = service(notLeader(), null);
-        assertThat(outcome(service, KvMethod.WRITE)).isEqualTo("done");
-        assertThat(outcome(service, KvMethod.GET)).isEqualTo("done");
-        connections.close();
-        assertThat(outcome(service, KvMethod.WRITE)).isEqualTo("NOT_LEADER");
-        assertThat(asked)
-                .containsExactly("own", "leader:2", "own", "leader:2", "close leader:2", "own");
     }
 }

@@ -4,7 +4,6 @@ import static io.quorate.server.node.TestNodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.quorate.api.Bytes;
 import io.quorate.api.Handshake;
 import io.quorate.api.Membership;
@@ -24,11 +23,8 @@ import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
-import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.kv.protocol.KvSink;
-import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.WriteRequest;
@@ -41,8 +37,6 @@ import io.quorate.server.forward.PeerForwarding;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.peer.Features;
-import io.quorate.server.peer.LegacyExchange;
-import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.PeerExchange;
 import io.quorate.server.peer.TestPeers;
@@ -54,9 +48,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,7 +66,6 @@ class TwoGroupsTest {
 
     private final OpenParts open = new OpenParts();
     private final Map<String, Hosted> hosted = new HashMap<>();
-    private final Map<String, KvService> ports = new ConcurrentHashMap<>();
 
     @TempDir Path directory;
 
@@ -137,31 +128,15 @@ class TwoGroupsTest {
         PeerDirectory peers =
                 new PeerDirectory(
                         config.self(), Features.of(Programs.of(), true), transport, scheduler);
-        PeerConnections connections =
-                open.add(new PeerConnections(Port::new, Runnable::run, scheduler));
         SharedParts node =
                 new SharedParts(
-                        config,
-                        transport,
-                        peers,
-                        connections,
-                        () -> false,
-                        open.add(new Readers()),
-                        scheduler);
+                        config, transport, peers, () -> false, open.add(new Readers()), scheduler);
 
         Hosted first = host(node, storage, FIRST);
         Hosted second = host(node, storage, SECOND);
 
-        LegacyExchange legacy =
-                new LegacyExchange(
-                        config, transport, first.group().engine(), peers, connections, scheduler);
         new PeerExchange(
-                        config,
-                        transport,
-                        peers,
-                        legacy,
-                        List.of(first.parts(), second.parts()),
-                        scheduler)
+                        config, transport, peers, List.of(first.parts(), second.parts()), scheduler)
                 .start();
         transport.start();
     }
@@ -209,8 +184,7 @@ class TwoGroupsTest {
                                 new KvStateMachine(store)));
         KvGroup parts = new KvGroup(node, number, group.engine(), store);
         MethodTable handlers = new MethodTable(new Failures(member -> ""));
-        ForwardingService service =
-                parts.forwardingFor(handlers, leader -> address(leader, number), member -> "");
+        ForwardingService service = parts.forwardingFor(handlers, member -> "");
         parts.peerForwarding()
                 .serve(new PeerForwarding.Services(handlers, service.localBatches(), handlers));
         group.start();
@@ -218,7 +192,6 @@ class TwoGroupsTest {
         open.add((AutoCloseable) parts::stop);
 
         Hosted started = new Hosted(group, parts, store, service);
-        ports.put(address(config.self().value(), number), handlers);
         hosted.put(address(config.self().value(), number), started);
         return started;
     }
@@ -263,35 +236,5 @@ class TwoGroupsTest {
 
     private static ByteString proto(Bytes bytes) {
         return ByteString.copyFrom(bytes.asByteBuffer());
-    }
-
-    /** A connection to the handlers of one group at one node. */
-    private final class Port implements KvConnection {
-        private final String address;
-
-        Port(String address) {
-            this.address = address;
-        }
-
-        @Override
-        public <Q extends Message, A extends Message> CompletableFuture<A> call(
-                KvMethod<Q, A> method, Q request, long timeoutNanos) {
-            return ports.get(address).call(method, request).toCompletableFuture();
-        }
-
-        @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, int replies, KvSink<A> sink) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void reconnect() {}
-
-        @Override
-        public void close() {}
-
-        @Override
-        public void awaitEnd() {}
     }
 }

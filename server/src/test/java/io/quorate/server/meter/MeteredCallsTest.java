@@ -15,7 +15,6 @@ import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
-import io.quorate.server.meter.MeteredCalls.Routing;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,17 +23,16 @@ class MeteredCallsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "FORWARDS, '', 0, OK",
-        "FORWARDS, CONFLICT, 0, CONFLICT",
-        "FORWARDS, PERMISSION_DENIED, 0, REJECTED",
-        "FORWARDS, NOT_LEADER, 2, REFUSED",
-        "REDIRECTS, NOT_LEADER, 2, REDIRECTED",
-        "REDIRECTS, NOT_LEADER, 0, REFUSED",
-        "FORWARDS_TO_OLD_LEADER, '', 0, FORWARDED",
-        "FORWARDS_TO_OLD_LEADER, OUTCOME_UNKNOWN, 0, UNKNOWN"
+        "true, '', 0, OK",
+        "true, CONFLICT, 0, CONFLICT",
+        "true, PERMISSION_DENIED, 0, REJECTED",
+        "true, NOT_LEADER, 2, REFUSED",
+        "false, NOT_LEADER, 2, REDIRECTED",
+        "false, NOT_LEADER, 0, REFUSED",
+        "true, OUTCOME_UNKNOWN, 0, UNKNOWN"
     })
     void writeCountsOnceAsItsClientSeesIt(
-            Routing routing, String code, int leader, RequestOutcome expected) {
+            boolean forwards, String code, int leader, RequestOutcome expected) {
         MethodTable table = new MethodTable(new Failures(Member::clientAddress));
         KvFailure failure =
                 KvFailure.answer(ErrorDetail.newBuilder().setCode(code).setLeader(leader).build());
@@ -46,7 +44,7 @@ class MeteredCallsTest {
                                 : CompletableFuture.failedFuture(failure));
         RequestMeter meter = new RequestMeter(Meters.NATIVE, RequestMeter.Host.NONE);
 
-        new MeteredCalls(table, meter, () -> new Requester("", "", "grpc", ""), () -> routing)
+        new MeteredCalls(table, meter, () -> new Requester("", "", "grpc", ""), forwards)
                 .call(
                         KvMethod.WRITE,
                         WriteRequest.newBuilder().setPut(Put.getDefaultInstance()).build());

@@ -19,9 +19,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ReplicaMovesTest {
 
     private static final Bytes KEY = Bytes.utf8("key");
@@ -69,10 +71,7 @@ class ReplicaMovesTest {
         KvService service =
                 namespaces
                         .part(node, namespace, KvGroup.class)
-                        .forwardingFor(
-                                new MethodTable(new Failures(member -> "")),
-                                member -> "",
-                                member -> "");
+                        .forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
         WriteRequest.Builder write = WriteRequest.newBuilder();
         write.getPutBuilder()
                 .setColumnFamily("default")

@@ -58,10 +58,7 @@ final class Tenants implements AutoCloseable {
         KvService service =
                 namespaces
                         .part(node, namespace, KvGroup.class)
-                        .forwardingFor(
-                                new MethodTable(new Failures(member -> "")),
-                                member -> "",
-                                member -> "");
+                        .forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
         WriteRequest.Builder write = WriteRequest.newBuilder();
         write.getPutBuilder()
                 .setColumnFamily("default")

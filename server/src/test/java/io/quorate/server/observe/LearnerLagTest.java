@@ -45,7 +45,7 @@ class LearnerLagTest {
 
     private void report(long second, long decided) {
         seconds = second;
-        lag.onReport(LEADER, NodeInfo.newBuilder().setDecidedAsLeader(decided).build());
+        lag.onReport(NodeInfo.newBuilder().setDecidedAsLeader(decided).build());
     }
 
     @Test
@@ -70,16 +70,6 @@ class LearnerLagTest {
         applied = 8;
         assertThat(lag.seconds()).isEqualTo(70);
         applied = 9;
-        assertThat(lag.seconds()).isZero();
-    }
-
-    @Test
-    void aLeaderOfAnEarlierReleaseCountsByItsContact() {
-        seconds = 100;
-        lag.onReport(NodeId.of(3), NodeInfo.getDefaultInstance());
-        assertThat(lag.seconds()).isEqualTo(100);
-
-        lag.onReport(LEADER, NodeInfo.getDefaultInstance());
         assertThat(lag.seconds()).isZero();
     }
 

@@ -10,16 +10,12 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.kv.ProgramId;
-import io.quorate.kv.v1.ProgramStatus;
-import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.peer.v1.NodeInfo;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +69,7 @@ class PeerExchangeTest {
     @Test
     void aMemberThatReportsNoPayloadSizeReceivesTheUsualOne() {
         Membership members = Membership.initial(peers.config(1).members());
-        NodeInfo.Builder info = NodeInfo.newBuilder().setFeatures(Features.NONE.toMessage());
+        NodeInfo.Builder info = NodeInfo.newBuilder().setFeatures(TestPeers.features().toMessage());
         directory.record(TWO, 1, info.build());
         assertThat(directory.unableToReceive(8 << 20, members)).isEmpty();
         assertThat(directory.unableToReceive(9 << 20, members)).contains(TWO);
@@ -109,8 +105,10 @@ class PeerExchangeTest {
                 envelope -> envelope.from().equals(TWO) && envelope.kind() == PeerSender.REQUEST;
         PeerDirectory second = peers.start(2, 5_000).directory();
         assertThat(own.directory().bootOver(own.wire().links().get(0))).isEmpty();
-        assertThat(own.directory().reportsBoot(TWO)).isTrue();
+        assertThat(own.directory().isReportPending(TWO)).isTrue();
         peers.advance(30);
+
+        assertThat(own.directory().isReportPending(TWO)).isFalse();
 
         assertThat(own.directory().bootOver(own.wire().links().get(0))).contains(second.ownBoot());
         assertThat(second.ownBoot()).isNotEqualTo(first.ownBoot());
@@ -146,7 +144,7 @@ class PeerExchangeTest {
     }
 
     @Test
-    void upgradedNodesExchangeOneKindOfMessageOnceASecond() {
+    void nodesExchangeOneKindOfMessageOnceASecond() {
         peers.start(2, 0);
         peers.advance(1_000);
         peers.sent.clear();
@@ -178,52 +176,11 @@ class PeerExchangeTest {
     void unreadableMessagesChangeNothing() {
         peers.start(2, 0, FEATURE);
         peers.advance(300);
-        for (int group : List.of(1, 2, 8, 9)) {
-            for (int kind = 0; kind < 3; kind++) {
-                peers.deliver(fromTwo(group, kind, "ff"));
-            }
+        for (int kind = 0; kind < 3; kind++) {
+            peers.deliver(fromTwo(ReservedGroups.NODE_INFO, kind, "ff"));
         }
         peers.advance(10);
         assertThat(directory.allSupport(FEATURE, BOTH)).isTrue();
-    }
-
-    /** The bytes are those that the release before {@link NodeInfo} sends and expects. */
-    @Test
-    void nodeOfTheLastReleaseIsAskedAndAnsweredInItsOwnMessages() {
-        String programs =
-                HexFormat.of()
-                        .formatHex(
-                                StatusReply.newBuilder()
-                                        .addPrograms(
-                                                ProgramStatus.newBuilder()
-                                                        .setName("p")
-                                                        .setVersion(1)
-                                                        .setJar("p.jar"))
-                                        .build()
-                                        .toByteArray());
-        Map<Integer, String> payloads = Map.of(1, "683a37", 2, "0000000000000009", 8, programs);
-        List<Long> readings = new ArrayList<>();
-        directory.onClock((peer, millis) -> readings.add(millis));
-        directory.setOwnClientAddress("h:7");
-        peers.startSilent(2, 0);
-        peers.advance(500);
-        assertThat(peers.sent).extracting(Envelope::group).contains(1, 2, 8);
-
-        peers.sent.clear();
-        payloads.forEach((group, payload) -> peers.deliver(fromTwo(group, 0, payload)));
-        peers.advance(10);
-
-        assertThat(directory.clientAddress(TWO)).isEqualTo("h:7");
-        assertThat(readings).containsExactly(9L);
-        assertThat(directory.allSupport(FEATURE, BOTH)).isTrue();
-        assertThat(
-                        peers.sent.stream()
-                                .filter(envelope -> envelope.kind() == 1)
-                                .collect(
-                                        Collectors.toMap(
-                                                Envelope::group,
-                                                envelope -> envelope.payload().toHex())))
-                .isEqualTo(Map.of(1, "683a37", 2, "00000000000001f4", 8, programs));
     }
 
     private Envelope fromTwo(int group, int kind, String hex) {

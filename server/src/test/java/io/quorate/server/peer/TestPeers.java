@@ -14,7 +14,6 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
-import io.quorate.server.kv.FakeEngine;
 import io.quorate.server.thread.ManualScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,12 +35,11 @@ public final class TestPeers {
     final List<Envelope> sent = new ArrayList<>();
 
     /** The envelopes that the network drops. */
-    Predicate<Envelope> lost = envelope -> false;
+    public Predicate<Envelope> lost = envelope -> false;
 
     private final Path file;
     private final Map<Integer, Peer> running = new TreeMap<>();
     private final Map<Integer, Integer> boots = new HashMap<>();
-    private final Map<Integer, Long> receivedFrom = new HashMap<>();
 
     /** One boot of a node. */
     public record Peer(
@@ -77,28 +75,7 @@ insecure = true
     /** Boots a node, in place of an earlier boot. */
     public Peer start(int id, long clockMillis, ProgramId... features) {
         Peer peer = startSilent(id, clockMillis, features);
-        PeerConnections connections =
-                new PeerConnections(
-                        address -> {
-                            throw new IllegalStateException("no client port");
-                        },
-                        Runnable::run,
-                        peer.scheduler());
-        LegacyExchange legacy =
-                new LegacyExchange(
-                        peer.config(),
-                        peer.wire(),
-                        new FakeEngine(),
-                        peer.directory(),
-                        connections,
-                        peer.scheduler());
-        new PeerExchange(
-                        peer.config(),
-                        peer.wire(),
-                        peer.directory(),
-                        legacy,
-                        List.of(),
-                        peer.scheduler())
+        new PeerExchange(peer.config(), peer.wire(), peer.directory(), List.of(), peer.scheduler())
                 .start();
         return peer;
     }
@@ -122,13 +99,8 @@ insecure = true
         return new Features(Stream.of(features).collect(Collectors.toMap(id -> id, id -> "p.jar")));
     }
 
-    void stop(int id) {
+    public void stop(int id) {
         running.remove(id);
-    }
-
-    /** Lets a node send a message of its engine, which its peers only count. */
-    public void heartbeat(int id) {
-        receivedFrom.merge(id, 1L, Long::sum);
     }
 
     public void advance(long millis) {
@@ -185,7 +157,7 @@ insecure = true
                     0,
                     0,
                     0,
-                    receivedFrom.getOrDefault(id, 0L),
+                    0,
                     0,
                     0,
                     0,

@@ -83,7 +83,7 @@ class MemberProgramsTest {
     }
 
     @Test
-    void aMemberThatComesBackWithAnOldBuildLosesItsProgramsAndAPausedOneDoesNot() {
+    void aMemberThatComesBackSilentKeepsOnlyTheProgramsThatItHasRun() {
         peers.start(2, 0, FIRST);
         peers.advance(1_000);
 
@@ -93,13 +93,6 @@ class MemberProgramsTest {
         assertThat(members.common("p", BOTH)).isEmpty();
         used.put("p", new ProgramUse(FIRST, BOTH));
         assertThat(members.common("p", BOTH)).contains(FIRST);
-
-        for (int second = 0; second < 10; second++) {
-            peers.heartbeat(2);
-            peers.advance(1_000);
-        }
-        assertThat(members.common("p", BOTH)).isEmpty();
-        assertThat(members.problem("p", BOTH)).contains("upgrade it");
     }
 
     @Test

@@ -48,7 +48,6 @@ class PeerMessagesFuzzTest extends CombinedTarget {
                         entry('f', CallParsers.forwardedItems()),
                         entry('F', ServerPeerParsers.forwardedCalls()),
                         entry('u', ServerPeerParsers.relayedBatches()),
-                        entry('i', ServerPeerParsers.nodeInfos()),
-                        entry('l', ServerPeerParsers.legacyMessages())));
+                        entry('i', ServerPeerParsers.nodeInfos())));
     }
 }

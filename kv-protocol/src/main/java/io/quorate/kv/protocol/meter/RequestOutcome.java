@@ -14,8 +14,6 @@ public enum RequestOutcome {
     INVALID,
     /** It did not run, since it was malformed, or its client may not send it. */
     REJECTED,
-    /** A leader of release 0.3.0 has answered it, and counts how it ended. */
-    FORWARDED,
     /** The client was given the leader's address, and retries there. */
     REDIRECTED,
     /** The node could not serve it. Nothing happened; the client may retry. */
@@ -48,6 +46,6 @@ public enum RequestOutcome {
 
     /** Whether the client got no result, and was not sent to another node for it. */
     public boolean isError() {
-        return this != OK && this != FORWARDED && this != REDIRECTED;
+        return this != OK && this != REDIRECTED;
     }
 }

@@ -19,7 +19,6 @@ import io.quorate.fuzz.Samples;
 import io.quorate.kv.KvException;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.support.Fields;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfig;
@@ -49,11 +48,6 @@ public final class ServerPeerParsers {
                     SELF);
     private static final Features FEATURES = Features.of(Programs.of(), true);
     private static final Scheduler SCHEDULER = new DirectScheduler();
-    private static final List<Integer> LEGACY_GROUPS =
-            List.of(
-                    ReservedGroups.LEGACY_PROGRAMS,
-                    ReservedGroups.LEGACY_CLOCKS,
-                    ReservedGroups.LEGACY_ADDRESSES);
 
     private ServerPeerParsers() {}
 
@@ -154,40 +148,6 @@ public final class ServerPeerParsers {
                         })
                 .refusingWith(InvalidProtocolBufferException.class)
                 .orWith(KvException.class);
-    }
-
-    /** The first byte chooses the group of the envelope. */
-    public static Parser legacyMessages() {
-        return Parser.of(
-                () ->
-                        List.of(
-                                Parts.prefixed(
-                                        0,
-                                        Bytes.wrap(
-                                                FEATURES.addTo(StatusReply.newBuilder())
-                                                        .build()
-                                                        .toByteArray())),
-                                Parts.prefixed(1, Fields.write(out -> out.writeLong(5))),
-                                Parts.prefixed(2, Bytes.utf8("b:2"))),
-                input ->
-                        Parser.unrefused(
-                                () -> {
-                                    DirectTransport transport = new DirectTransport();
-                                    LegacyExchange exchange =
-                                            new LegacyExchange(
-                                                    CONFIG,
-                                                    transport,
-                                                    null,
-                                                    directory(transport),
-                                                    null,
-                                                    SCHEDULER);
-                                    transport.receive(
-                                            LEGACY_GROUPS.get(
-                                                    Parts.kind(input) % LEGACY_GROUPS.size()),
-                                            PeerSender.REQUEST,
-                                            Parts.body(input));
-                                    return exchange;
-                                }));
     }
 
     private static PeerDirectory directory(Transport transport) {

@@ -56,7 +56,7 @@ final class EtcdNode implements SimServer.Instance {
     @Override
     public void start(ConsensusEngine started) {
         engine = started;
-        SimulatedServer server = new SimulatedServer(host, world.ports, engine, state);
+        SimulatedServer server = new SimulatedServer(host, engine, state);
         HostScheduler loop = server.scheduler();
         store =
                 EtcdStore.start(

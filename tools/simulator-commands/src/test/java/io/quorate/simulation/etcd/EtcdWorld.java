@@ -25,7 +25,6 @@ import io.quorate.kv.program.Programs;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
-import io.quorate.simulation.server.ClientPorts;
 import io.quorate.simulation.server.DecidedCall;
 import io.quorate.simulation.server.HostScheduler;
 import io.quorate.simulation.server.SimulatedServer;
@@ -66,7 +65,6 @@ final class EtcdWorld implements SimServer {
     final EtcdModel model = new EtcdModel();
     final RandomRequests requests;
     final List<WatchClient> watchClients = new ArrayList<>();
-    final ClientPorts ports = new ClientPorts();
 
     private final Map<NodeId, EtcdNode> nodes = new LinkedHashMap<>();
     private final int scale;

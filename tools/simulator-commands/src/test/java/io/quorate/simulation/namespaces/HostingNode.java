@@ -67,7 +67,7 @@ final class HostingNode implements SimServer.Instance {
 
     @Override
     public void start(ConsensusEngine engine) {
-        SimulatedServer server = new SimulatedServer(host, world.ports, engine, store);
+        SimulatedServer server = new SimulatedServer(host, engine, store);
         catalog = new Catalog(server.group(), store, Optional::empty);
         plan = new CatalogPlan(catalog, () -> engine.status().membership());
         catalog.onChange(() -> idleTicks = 0);

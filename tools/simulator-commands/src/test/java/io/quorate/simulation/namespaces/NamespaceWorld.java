@@ -14,7 +14,6 @@ import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.catalog.CatalogProgram;
-import io.quorate.simulation.server.ClientPorts;
 import io.quorate.simulation.server.HostScheduler;
 import io.quorate.simulation.server.SimulatedServer;
 import io.quorate.testkit.sim.SimHost;
@@ -53,7 +52,6 @@ final class NamespaceWorld implements SimServer {
         SERVING
     }
 
-    final ClientPorts ports = new ClientPorts();
     final NamespaceOperator operator;
     final double snapshotChance;
     final boolean favoursSingleReplicas;

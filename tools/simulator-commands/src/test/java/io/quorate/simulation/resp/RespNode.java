@@ -50,7 +50,7 @@ final class RespNode implements SimServer.Instance {
     @Override
     public void start(ConsensusEngine started) {
         engine = started;
-        SimulatedServer server = new SimulatedServer(host, world.ports, engine, replica.store());
+        SimulatedServer server = new SimulatedServer(host, engine, replica.store());
         frontEnd = new SimulatedFrontEnd(server, server.scheduler());
         server.scheduler().every(TICK_MILLIS, this::tick);
     }

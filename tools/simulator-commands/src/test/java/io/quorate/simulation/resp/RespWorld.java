@@ -21,7 +21,6 @@ import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.wire.Text;
 import io.quorate.kv.state.LimitedCall;
-import io.quorate.simulation.server.ClientPorts;
 import io.quorate.simulation.server.DecidedCall;
 import io.quorate.simulation.server.HostScheduler;
 import io.quorate.testkit.sim.SimHost;
@@ -50,7 +49,6 @@ final class RespWorld implements SimServer {
 
     private static final int WAKE_UPS_MAX = 100;
 
-    final ClientPorts ports = new ClientPorts();
     final Model model = new Model(channel -> this.enrolled.subscribers("c", channel));
     final EnrolledClients enrolled = new EnrolledClients(this, model);
     final Pops pops = new Pops(this);

@@ -61,7 +61,7 @@ final class ServerNode implements SimServer.Instance {
                         () -> world.clockErrorMillis(host),
                         () -> world.isDiskFull(host.id()),
                         List.of(digests));
-        server = new SimulatedServer(host, world.ports, engine, store, condition);
+        server = new SimulatedServer(host, engine, store, condition);
         KvGroup group = server.group();
         DivergenceMonitor divergence =
                 new DivergenceMonitor(

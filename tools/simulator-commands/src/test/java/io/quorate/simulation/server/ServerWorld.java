@@ -96,7 +96,6 @@ final class ServerWorld implements SimServer {
         }
     }
 
-    final ClientPorts ports = new ClientPorts();
     final NumberedCalls calls = new NumberedCalls();
 
     private final int size;

@@ -36,9 +36,7 @@ import io.quorate.server.group.SharedParts;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.peer.Features;
-import io.quorate.server.peer.LegacyExchange;
 import io.quorate.server.peer.NodeInfoPart;
-import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.PeerExchange;
 import io.quorate.server.thread.Readers;
@@ -88,17 +86,13 @@ public final class SimulatedServer implements KvNode {
     }
 
     /** Starts a sound server. */
-    public SimulatedServer(
-            SimHost host, ClientPorts ports, ConsensusEngine engine, VersionedStore store) {
-        this(host, ports, engine, store, Condition.SOUND);
+    public SimulatedServer(SimHost host, ConsensusEngine engine, VersionedStore store) {
+        this(host, engine, store, Condition.SOUND);
     }
 
     SimulatedServer(
-            SimHost host,
-            ClientPorts ports,
-            ConsensusEngine engine,
-            VersionedStore store,
-            Condition condition) {
+            SimHost host, ConsensusEngine engine, VersionedStore store, Condition condition) {
+
         this.host = host;
         this.random = host.random("threads");
         this.scheduler = new HostScheduler(host, condition.clockErrorMillis());
@@ -106,16 +100,12 @@ public final class SimulatedServer implements KvNode {
         Transport transport = host.transport();
         PeerDirectory peers =
                 new PeerDirectory(host.id(), features(store, condition), transport, scheduler);
-        PeerConnections connections =
-                new PeerConnections(
-                        address -> ports.connect(host, address), scheduler::blocking, scheduler);
         this.group =
                 new KvGroup(
                         new SharedParts(
                                 config,
                                 transport,
                                 peers,
-                                connections,
                                 condition.disk(),
                                 new Readers(this::soon),
                                 scheduler),
@@ -125,18 +115,18 @@ public final class SimulatedServer implements KvNode {
 
         MethodTable handlers = new MethodTable(new Failures(member -> ""));
         handlers.onImmediateCall(KvMethod.PING, ping -> KvMethod.PING.reply());
-        this.forwarding =
-                group.forwardingFor(handlers, ClientPorts::addressOf, ClientPorts::addressOf);
+        this.forwarding = group.forwardingFor(handlers, SimulatedServer::addressOf);
         group.peerForwarding()
                 .serve(new PeerForwarding.Services(handlers, forwarding.localBatches(), handlers));
-        ports.open(host, handlers);
 
         List<NodeInfoPart> reports = new ArrayList<>(condition.reports());
         reports.add(group);
-        LegacyExchange legacy =
-                new LegacyExchange(config, transport, engine, peers, connections, scheduler);
-        new PeerExchange(config, transport, peers, legacy, reports, scheduler).start();
+        new PeerExchange(config, transport, peers, reports, scheduler).start();
         group.start();
+    }
+
+    private static String addressOf(int node) {
+        return "port:" + node;
     }
 
     /** An empty store in memory. */
@@ -245,7 +235,7 @@ public final class SimulatedServer implements KvNode {
             MemberStatus.Builder listed =
                     status.addMembersBuilder()
                             .setNode(member.id().value())
-                            .setClientAddress(ClientPorts.addressOf(member.id().value()));
+                            .setClientAddress(addressOf(member.id().value()));
             engine.peers().stream()
                     .filter(peer -> peer.id().equals(member.id()) && peer.sinceContactMillis() >= 0)
                     .forEach(peer -> listed.setSinceContactMillis(peer.sinceContactMillis()));
