@@ -104,6 +104,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jagged.version>1.0.0</jagged.version>
+    <japicmp.version>0.26.1</japicmp.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>
     <jetcd.version>0.8.7</jetcd.version>
@@ -132,12 +133,15 @@
     <tomlj.version>2.2.0</tomlj.version>
     <zstd.version>1.6.0-1</zstd.version>
 
-    <!-- Filled by the profile that knows what runs on the present JDK. -->
+    <!-- Filled by the profile lint. -->
     <errorprone.main/>
     <errorprone.test/>
+    <lint.strict/>
     <!-- Warnings that a module with generated sources cannot avoid, each with a comma before it. -->
     <lint.generated/>
     <skipTests>false</skipTests>
+    <!-- The tags of the tests that do not run; see docs/TESTING.md. -->
+    <excludedGroups>slow,soak</excludedGroups>
     <!-- How many JVMs run a module's tests side by side. -->
     <test.forks>2</test.forks>
     <!-- The last compiler of these JVMs and of the processes that they start: the first one suits
@@ -146,11 +150,14 @@
     <!-- Whether the tests enforce ARCHITECTURE.md's table of threads; needs test-support. -->
     <test.threads>false</test.threads>
     <test.tmp>${java.io.tmpdir}</test.tmp>
-    <!-- Less inlining halves the time of simulations, which end before full inlining pays off. -->
-    <test.jvm>-Xms256m -Xmx1g -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler}
+    <!-- What shortens a test, and what no real node has. Less inlining halves the time of
+      simulations, which end before full inlining pays off. -->
+    <test.shortcuts>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler}
       -XX:MaxInlineLevel=6 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500
+      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.shortcuts>
+    <test.launcher>-XX:TieredStopAtLevel=${test.compiler} -XX:CompileThresholdScaling=5</test.launcher>
+    <test.jvm>-Xms256m -Xmx1g -ea ${test.shortcuts}
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
-      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Djunit.jupiter.extensions.autodetection.enabled=${test.threads}
       -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m
       -XX:-UseDynamicNumberOfCompilerThreads -Djava.io.tmpdir=${test.tmp}
@@ -725,7 +732,6 @@
                   <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor${lint.generated}</arg>
                   <arg>${lint.strict}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
-                  <arg>-XDprocloader=io.quorate.testing.SharedLinterLoader</arg>
                   <arg>-XDstringConcat=inline</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>${errorprone.main}</arg>
@@ -740,7 +746,6 @@
                   <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor${lint.generated}</arg>
                   <arg>${lint.strict}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
-                  <arg>-XDprocloader=io.quorate.testing.SharedLinterLoader</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>${errorprone.test}</arg>
                 </compilerArgs>
@@ -770,9 +775,13 @@
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.jvm}</argLine>
             <environmentVariables>
-              <QUORATE_JAVA_OPTS>-XX:TieredStopAtLevel=${test.compiler}</QUORATE_JAVA_OPTS>
+              <QUORATE_JAVA_OPTS>${test.launcher}</QUORATE_JAVA_OPTS>
             </environmentVariables>
           </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -847,98 +856,15 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
-        <executions>
-          <execution>
-            <id>enforce</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <skip>${quick.skip}</skip>
-              <rules>
-                <requireMavenVersion>
-                  <version>[3.8.6,)</version>
-                </requireMavenVersion>
-                <requireJavaVersion>
-                  <version>[17,)</version>
-                </requireJavaVersion>
-                <dependencyConvergence/>
-                <requirePluginVersions/>
-                <banDuplicatePomDependencyVersions/>
-                <bannedDependencies>
-                  <excludes>
-                    <exclude>commons-logging</exclude>
-                    <exclude>log4j</exclude>
-                    <exclude>junit:junit</exclude>
-                    <exclude>org.mockito</exclude>
-                    <exclude>io.grpc:grpc-netty-shaded</exclude>
-                  </excludes>
-                </bannedDependencies>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>analyze</id>
-            <goals>
-              <goal>analyze-only</goal>
-            </goals>
-            <configuration>
-              <skip>${quick.skip}</skip>
-              <failOnWarning>true</failOnWarning>
-              <ignoreNonCompile>true</ignoreNonCompile>
-              <ignoredUnusedDeclaredDependencies>
-                <dependency>org.junit.jupiter:junit-jupiter</dependency>
-                <dependency>net.jqwik:jqwik</dependency>
-                <dependency>io.quorate:kv-client</dependency>
-                <!-- The compiler needs the superclass of a class of gRPC. -->
-                <dependency>io.netty:netty-codec-http2</dependency>
-                <dependency>io.netty:netty-transport-native-unix-common</dependency>
-                <dependency>org.assertj:assertj-core</dependency>
-              </ignoredUnusedDeclaredDependencies>
-              <!-- A module may need them at run time although only its tests name them. -->
-              <ignoredNonTestScopedDependencies>
-                <dependency>com.google.protobuf:protobuf-java</dependency>
-                <dependency>io.quorate:kv-protocol</dependency>
-                <dependency>io.quorate:consensus-runtime</dependency>
-                <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
-                <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
-                <dependency>org.junit.platform:junit-platform-commons</dependency>
-              </ignoredNonTestScopedDependencies>
-              <ignoredUsedUndeclaredDependencies>
-                <!-- Tests get it with the test kit. -->
-                <dependency>io.quorate:simulator</dependency>
-                <!-- Netty 4.1 has another name for it; netty-handler brings the right one. -->
-                <dependency>io.netty:netty-codec-base</dependency>
-                <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
-                <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
-                <dependency>org.junit.platform:*</dependency>
-                <dependency>net.jqwik:jqwik-api</dependency>
-                <dependency>org.apiguardian:apiguardian-api</dependency>
-                <dependency>org.opentest4j:opentest4j</dependency>
-              </ignoredUsedUndeclaredDependencies>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- Error Prone 2.42 and google-java-format 1.28 run on these JDKs. -->
-      <id>static-checks</id>
-      <activation>
-        <jdk>[17,22)</jdk>
-      </activation>
+      <!-- Error Prone, NullAway, the format, and the rules for dependencies; warnings are errors. -->
+      <id>lint</id>
       <properties>
+        <lint.strict>-Werror</lint.strict>
         <errorprone.main>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</errorprone.main>
         <errorprone.test>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</errorprone.test>
       </properties>
@@ -975,8 +901,86 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>enforce</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
                 <configuration>
-                  <skip>${quick.skip}</skip>
+                  <rules>
+                    <requireMavenVersion>
+                      <version>[3.8.6,)</version>
+                    </requireMavenVersion>
+                    <requireJavaVersion>
+                      <version>[17,22)</version>
+                      <message>Error Prone and google-java-format need a JDK from 17 to 21; name one in JAVA_HOME.</message>
+                    </requireJavaVersion>
+                    <dependencyConvergence/>
+                    <requirePluginVersions/>
+                    <banDuplicatePomDependencyVersions/>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>commons-logging</exclude>
+                        <exclude>log4j</exclude>
+                        <exclude>junit:junit</exclude>
+                        <exclude>org.mockito</exclude>
+                        <exclude>io.grpc:grpc-netty-shaded</exclude>
+                      </excludes>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>analyze</id>
+                <goals>
+                  <goal>analyze-only</goal>
+                </goals>
+                <configuration>
+                  <failOnWarning>true</failOnWarning>
+                  <ignoreNonCompile>true</ignoreNonCompile>
+                  <ignoredUnusedDeclaredDependencies>
+                    <dependency>org.junit.jupiter:junit-jupiter</dependency>
+                    <dependency>net.jqwik:jqwik</dependency>
+                    <dependency>io.quorate:kv-client</dependency>
+                    <!-- The compiler needs the superclass of a class of gRPC. -->
+                    <dependency>io.netty:netty-codec-http2</dependency>
+                    <dependency>io.netty:netty-transport-native-unix-common</dependency>
+                    <dependency>org.assertj:assertj-core</dependency>
+                  </ignoredUnusedDeclaredDependencies>
+                  <!-- A module may need them at run time although only its tests name them. -->
+                  <ignoredNonTestScopedDependencies>
+                    <dependency>com.google.protobuf:protobuf-java</dependency>
+                    <dependency>io.quorate:kv-protocol</dependency>
+                    <dependency>io.quorate:consensus-runtime</dependency>
+                    <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
+                    <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
+                    <dependency>org.junit.platform:junit-platform-commons</dependency>
+                  </ignoredNonTestScopedDependencies>
+                  <ignoredUsedUndeclaredDependencies>
+                    <!-- Tests get it with the test kit. -->
+                    <dependency>io.quorate:simulator</dependency>
+                    <!-- Netty 4.1 has another name for it; netty-handler brings the right one. -->
+                    <dependency>io.netty:netty-codec-base</dependency>
+                    <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
+                    <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
+                    <dependency>org.junit.platform:*</dependency>
+                    <dependency>net.jqwik:jqwik-api</dependency>
+                    <!-- japicmp describes classes with its types. -->
+                    <dependency>org.javassist:javassist</dependency>
+                    <dependency>org.apiguardian:apiguardian-api</dependency>
+                    <dependency>org.opentest4j:opentest4j</dependency>
+                  </ignoredUsedUndeclaredDependencies>
                 </configuration>
               </execution>
             </executions>
@@ -985,20 +989,15 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Dquick: compile and test only, for the inner loop. Stands after static-checks, whose
-           properties it empties. -->
-      <id>quick</id>
+      <!-- Adds the tests with the tag slow. A test that -Dtest names runs too, if it has that tag. -->
+      <id>all</id>
       <activation>
         <property>
-          <name>quick</name>
+          <name>test</name>
         </property>
       </activation>
       <properties>
-        <quick.skip>true</quick.skip>
-        <!-- ./quorate and ./install build this way, also with a newer JDK, which has new warnings. -->
-        <lint.strict/>
-        <errorprone.main/>
-        <errorprone.test/>
+        <excludedGroups>soak</excludedGroups>
       </properties>
     </profile>
     <profile>
@@ -1015,22 +1014,12 @@
       </properties>
     </profile>
     <profile>
-      <id>thorough</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
-      <properties>
-        <quick.skip>false</quick.skip>
-        <lint.strict>-Werror</lint.strict>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./verify -Psoak: more tests, worlds and operations; takes hours. -->
+      <!-- All tests, with more worlds and operations, and with the JVM's options of a real node. -->
       <id>soak</id>
       <properties>
-        <test.compiler>4</test.compiler>
+        <excludedGroups/>
+        <test.shortcuts>-XX:+UseParallelGC</test.shortcuts>
+        <test.launcher/>
       </properties>
       <build>
         <pluginManagement>

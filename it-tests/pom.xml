@@ -20,7 +20,6 @@
          More forks take longer: each must load and compile the whole server. -->
     <test.forks>3</test.forks>
     <test.threads>true</test.threads>
-    <it.excluded>**/*SoakIT.java</it.excluded>
     <quorate.bank.kills>1</quorate.bank.kills>
   </properties>
 
@@ -161,6 +160,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>${japicmp.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- For its reports in XML. -->
+        <exclusion>
+          <groupId>org.glassfish.jaxb</groupId>
+          <artifactId>jaxb-runtime</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
       <version>${jedis.version}</version>
@@ -240,9 +252,6 @@
         <configuration>
           <!-- The long tests begin first, so all forks end at about the same time. -->
           <runOrder>reversealphabetical</runOrder>
-          <excludes>
-            <exclude>${it.excluded}</exclude>
-          </excludes>
           <systemPropertyVariables>
             <quorate.bank.kills>${quorate.bank.kills}</quorate.bank.kills>
           </systemPropertyVariables>
@@ -263,7 +272,6 @@
     <profile>
       <id>soak</id>
       <properties>
-        <it.excluded>none</it.excluded>
         <quorate.bank.kills>10</quorate.bank.kills>
       </properties>
     </profile>

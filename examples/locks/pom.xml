@@ -73,7 +73,6 @@
               <goal>enforce</goal>
             </goals>
             <configuration>
-              <skip>${quick.skip}</skip>
               <rules>
                 <bannedDependencies>
                   <excludes>

@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that talk to servers over another protocol. */
+@Tag("slow")
 class ProtocolOptionTest {
 
     @TempDir Path directory = Path.of("");

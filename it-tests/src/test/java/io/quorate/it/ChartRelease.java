@@ -3,31 +3,15 @@ package io.quorate.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
+import io.quorate.testing.ExternalProgram;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The objects that Helm renders from the chart, for the namespace {@code db}. Helm is the program
  * that the variable {@code HELM} names, or else {@code helm} on the path.
  */
 record ChartRelease(String name, List<YamlNode> objects) {
-
-    static Optional<String> helm() {
-        return Optional.ofNullable(System.getenv("HELM"))
-                .filter(named -> !named.isEmpty())
-                .or(
-                        () ->
-                                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                                        .map(folder -> Path.of(folder, "helm"))
-                                        .filter(Files::isExecutable)
-                                        .map(Path::toString)
-                                        .findFirst());
-    }
 
     /**
      * @param values as for Helm's {@code --set}
@@ -54,7 +38,7 @@ record ChartRelease(String name, List<YamlNode> objects) {
     private static ProcessBuilder template(String name, String values) {
         String chart = Quorate.root().resolve("deploy/helm/quorate").toString();
         return new ProcessBuilder(
-                helm().orElseThrow(),
+                ExternalProgram.HELM.require(),
                 "template",
                 name,
                 chart,

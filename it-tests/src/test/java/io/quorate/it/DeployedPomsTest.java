@@ -13,11 +13,13 @@ import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
 /** The POMs that a release deploys have what Maven Central demands, and need no other module. */
+@Tag("slow")
 class DeployedPomsTest {
 
     private static final List<String> REQUIRED =

@@ -25,10 +25,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine of a running group is changed, with real engines, threads and files. */
+@Tag("slow")
 class EngineChangeTest {
 
     private static final int WRITERS = 8;

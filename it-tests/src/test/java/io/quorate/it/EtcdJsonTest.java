@@ -12,10 +12,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The JSON gateway, at the port that also serves gRPC. In base64, YQ== is "a", and MQ== is "1". */
+@Tag("slow")
 class EtcdJsonTest {
 
     private EtcdCluster cluster;

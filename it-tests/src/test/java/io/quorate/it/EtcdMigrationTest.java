@@ -38,10 +38,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code quorate migrate etcd}, with another cluster in the place of etcd. */
+@Tag("slow")
 class EtcdMigrationTest {
 
     private final HttpClient http = HttpClient.newHttpClient();

@@ -24,12 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A namespace with one replica, at the shared port and at its own port of each node. */
 @Timeout(180)
+@Tag("slow")
 class EtcdNamespacesTest {
 
     @Test

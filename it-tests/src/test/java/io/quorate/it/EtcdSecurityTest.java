@@ -34,10 +34,12 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node's TLS, users and limits, over gRPC and JSON. */
+@Tag("slow")
 class EtcdSecurityTest {
 
     private static final String DENIED = "PERMISSION_DENIED: etcdserver: permission denied";

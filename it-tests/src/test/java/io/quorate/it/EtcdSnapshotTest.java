@@ -4,7 +4,6 @@ import static io.quorate.it.Polling.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -13,20 +12,20 @@ import io.quorate.kv.etcd.v3.LeaseTimeToLiveResponse;
 import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.etcd.v3.SnapshotRequest;
 import io.quorate.kv.etcd.v3.SnapshotResponse;
-import java.io.File;
+import io.quorate.testing.ExternalProgram;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code etcdctl snapshot save} at real nodes, and {@code quorate migrate etcd} of its file. */
+@Tag("slow")
 class EtcdSnapshotTest {
 
     private static final int HASH_BYTES = 32;
@@ -156,21 +155,15 @@ class EtcdSnapshotTest {
     /** The command checks the whole database, and a restore the hash. */
     @Test
     void etcdsOwnToolChecksAndRestoresTheFile() throws IOException, InterruptedException {
-        Optional<Path> tool =
-                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                        .map(folder -> Path.of(folder, "etcdutl"))
-                        .filter(Files::isExecutable)
-                        .findFirst();
-        assumeTrue(tool.isPresent(), "etcdutl is not installed");
+        String tool = ExternalProgram.ETCDUTL.require();
         EtcdClient client = start(1);
         IntStream.range(0, 20)
                 .forEach(number -> client.put("k" + number, "v".repeat(5_000), client.grant()));
         String file = save(client).toString();
         Path restored = directory.resolve("restored");
 
-        assertThat(run(tool.get().toString(), "snapshot", "status", file, "-w", "json"))
-                .contains("\"revision\":21");
-        run(tool.get().toString(), "snapshot", "restore", file, "--data-dir", restored.toString());
+        assertThat(run(tool, "snapshot", "status", file, "-w", "json")).contains("\"revision\":21");
+        run(tool, "snapshot", "restore", file, "--data-dir", restored.toString());
 
         assertThat(migrate(restored.resolve("member/snap/db")).out())
                 .startsWith("copied 20 keys and 20 leases as of revision 21");

@@ -25,10 +25,12 @@ import io.quorate.kv.etcd.v3.UserAddOptions;
 import io.quorate.kv.etcd.v3.WatchResponse;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users that etcd's own calls have made, in a cluster. */
+@Tag("slow")
 class EtcdUsersTest {
 
     private static final String DENIED = "PERMISSION_DENIED: etcdserver: permission denied";

@@ -29,12 +29,14 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The operations of {@link GroupAdmin} work at any replica, and lose no command. */
+@Tag("slow")
 class GroupAdminTest {
 
     private static final NodeId THREE = NodeId.of(3);

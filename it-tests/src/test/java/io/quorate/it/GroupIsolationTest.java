@@ -27,12 +27,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The groups of a {@link ReplicaNode} do not harm each other. */
+@Tag("slow")
 class GroupIsolationTest {
     private static final int MIB = 1 << 20;
     private static final Codec<Bytes> VERBATIM = Codec.of(Bytes::toByteArray, Bytes::wrap);

@@ -24,12 +24,14 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Adding, removing, reopening and moving the groups of a {@link ReplicaNode}. */
+@Tag("slow")
 class GroupsTest {
     @TempDir Path folder;
 

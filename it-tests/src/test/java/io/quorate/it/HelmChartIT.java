@@ -1,11 +1,11 @@
 package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.it.ChartPods.Container;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
+import io.quorate.testing.ExternalProgram;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the chart renders is sound, and runs a cluster when its steps come in Helm's order. */
 @Timeout(480)
+@Tag("slow")
 class HelmChartIT {
 
     private static final String QUORATE = "/opt/quorate/bin/quorate";
@@ -38,7 +40,7 @@ class HelmChartIT {
 
     @BeforeAll
     static void needsHelm() {
-        assumeTrue(ChartRelease.helm().isPresent(), "helm is not installed");
+        ExternalProgram.HELM.require();
     }
 
     @ParameterizedTest

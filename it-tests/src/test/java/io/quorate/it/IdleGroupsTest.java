@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cost of idle groups, how they wake, and where their leaders are. */
+@Tag("slow")
 class IdleGroupsTest {
     @TempDir Path folder;
 

@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The unchanged Java client of etcd, on nodes in this process. */
+@Tag("slow")
 class JetcdTest {
 
     private static final ByteSequence KEY = bytes("key");

@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Letters beyond ASCII in a process without a locale, as cron and containers start it. */
 @Timeout(300)
+@Tag("slow")
 class LocaleIT {
 
     private static final String SCRIPT =

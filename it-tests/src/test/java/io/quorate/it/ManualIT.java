@@ -12,12 +12,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the {@code sh} blocks of all pages, except those of {@link TutorialIT}. */
 @Timeout(900)
+@Tag("slow")
 class ManualIT {
 
     private static final List<String> ON_ONE_CLUSTER =

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,10 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the {@code sh slow} blocks of all pages, each in a copy of the project with its own home and
- * Maven repository. Only the profile {@code soak} includes it. {@code -Dquorate.pages=REGEX}
- * selects pages.
+ * Maven repository. {@code -Dquorate.pages=REGEX} selects pages.
  */
 @Timeout(7_200)
+@Tag("soak")
 class ManualSoakIT {
 
     @TempDir Path directory;

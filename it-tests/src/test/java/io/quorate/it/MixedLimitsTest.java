@@ -31,12 +31,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Node 1 has large limits, and nodes 2 and 3 have very small ones. */
+@Tag("slow")
 class MixedLimitsTest {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;

@@ -40,11 +40,10 @@ final class Quorate {
         return Checkout.root();
     }
 
-    /** Makes the command run what is built, on this Java, and compile only its hottest code. */
+    /** Makes the command run what is built, on this Java. */
     static void prepare(Map<String, String> environment) {
         environment.put("QUORATE_NO_BUILD", "1");
         environment.put("JAVA_HOME", System.getProperty("java.home"));
-        environment.merge("QUORATE_JAVA_OPTS", " -XX:CompileThresholdScaling=5", String::concat);
         if (Boolean.getBoolean("quorate.soak")) {
             environment.put(SharedJvm.OWN_PROCESSES, "1");
         }
@@ -68,8 +67,15 @@ final class Quorate {
      */
     static Result run(Path directory, Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
+        return run(root(), directory, environment, arguments);
+    }
+
+    /** Runs the command of a checkout that is built. */
+    static Result run(
+            Path checkout, Path directory, Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
-        command.add(root().resolve("quorate").toString());
+        command.add(checkout.resolve("quorate").toString());
         command.addAll(List.of(arguments));
         Path out = Files.createTempFile(directory, "out", ".txt");
         Path err = Files.createTempFile(directory, "err", ".txt");

@@ -23,12 +23,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** An unchanged client library uses a namespace over TLS, at nodes with and without its replica. */
+@Tag("slow")
 class RespNamespacesTest {
 
     private static final int TIMEOUT_MILLIS = 60_000;

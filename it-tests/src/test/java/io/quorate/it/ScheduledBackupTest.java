@@ -19,10 +19,12 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scheduled backups of applications, and their restores. */
+@Tag("slow")
 class ScheduledBackupTest {
     private static final Identities.NewKey KEY = Identities.generate();
 

@@ -14,10 +14,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The drill of docs/SECOND_SITE.md, with the commands of that page. */
+@Tag("slow")
 class SecondSiteTest {
 
     private static final Path RUNBOOK = Quorate.root().resolve("docs/SECOND_SITE.md");

@@ -14,10 +14,12 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An engine of another project, in its own jar, runs without a change here. */
+@Tag("slow")
 class ThirdPartyEngineIT {
 
     @TempDir Path directory;

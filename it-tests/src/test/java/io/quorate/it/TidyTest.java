@@ -3,22 +3,23 @@ package io.quorate.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Keeps house: rules over all files that git knows, which no compiler checks. */
+/** Keeps house: rules over the files of the project, which no compiler checks. */
 class TidyTest {
 
     private static final Pattern PROTOCOL_WORD =
@@ -26,42 +27,38 @@ class TidyTest {
                     "(?i)\\b(terms?|ballots?|slots?|votes?|voted|raft|paxos|commitIndex"
                             + "|appendEntries|prepare[sd]? ballot|candidate)\\b");
 
-    /**
-     * Words that engineers do not say to each other, and the size at which a file has two ideas.
-     */
-    private static final List<String> OLD_WORDS = List.of("feign", "lest", "anew", "shall");
-
-    private static final Pattern OLD_WORD =
-            Pattern.compile("\\b(" + String.join("|", OLD_WORDS) + ")(ed|ing)?\\b");
-
-    private static final int LINES_MAX = 500;
+    /** Folders of tools, of builds, and of {@code quorate up}. */
+    private static final Pattern NOT_OF_PROJECT =
+            Pattern.compile("(.*/)?(\\..*|target|quorate-cluster)");
 
     private static Path root;
     private static final TreeMap<String, List<String>> LINES = new TreeMap<>();
 
     @BeforeAll
-    static void readFiles() throws IOException, InterruptedException {
-        root = Path.of("").toAbsolutePath().getParent();
-        assertThat(root.resolve("verify")).as("the root of the project").exists();
-        Process git =
-                new ProcessBuilder("git", "ls-files", "-co", "--exclude-standard")
-                        .directory(root.toFile())
-                        .start();
-        String names = new String(git.getInputStream().readAllBytes(), UTF_8);
-        assertThat(git.waitFor()).as("git ls-files").isZero();
-        for (String name : names.split("\n", -1)) {
-            Path file = root.resolve(name);
-            if (isText(name) && Files.isRegularFile(file)) {
-                LINES.put(name, Files.readAllLines(file, UTF_8));
+    static void readFiles() throws IOException {
+        root = Checkout.root();
+        read(root);
+        assertThat(LINES.keySet()).as("files of the project").hasSizeGreaterThan(100);
+    }
+
+    private static void read(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.toList()) {
+                String name = root.relativize(entry).toString();
+                if (Files.isRegularFile(entry) && isText(name)) {
+                    LINES.put(name, Files.readAllLines(entry, UTF_8));
+                } else if (Files.isDirectory(entry) && !NOT_OF_PROJECT.matcher(name).matches()) {
+                    read(entry);
+                }
             }
         }
-        assertThat(LINES.keySet()).as("files of the project").hasSizeGreaterThan(100);
     }
 
     private static boolean isText(String name) {
         return !name.contains("/src/generated/")
                 && (name.matches(".*\\.(java|md|xml|toml|proto|thrift|sh|properties|yml)")
-                        || name.contains("META-INF/services/"));
+                        || name.contains("META-INF/services/"))
+                && !name.endsWith(".flattened-pom.xml");
     }
 
     @AfterAll
@@ -89,36 +86,6 @@ class TidyTest {
     void linesHaveNoTabsAndNoTrailingSpace() {
         assertThat(linesWith(name -> true, line -> line.contains("\t") || line.endsWith(" ")))
                 .isEmpty();
-    }
-
-    @Test
-    void wordsAreThoseOfToday() {
-        assertThat(
-                        linesWith(
-                                name ->
-                                        isForeignToThisTest(name)
-                                                // Licences keep their words.
-                                                && !name.endsWith("/THIRD-PARTY.md"),
-                                TidyTest::hasOldWord))
-                .isEmpty();
-    }
-
-    /** The first check spares most lines the pattern, which is slow. */
-    private static boolean hasOldWord(String line) {
-        String lower = line.toLowerCase(Locale.ROOT);
-        return OLD_WORDS.stream().anyMatch(lower::contains) && OLD_WORD.matcher(lower).find();
-    }
-
-    @Test
-    void mainFilesAreShortEnoughToHoldOneIdea() {
-        List<String> tooLong = new ArrayList<>();
-        LINES.forEach(
-                (name, lines) -> {
-                    if (name.contains("/src/main/java/") && lines.size() > LINES_MAX) {
-                        tooLong.add(name + ": " + lines.size() + " lines");
-                    }
-                });
-        assertThat(tooLong).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks the results that clients get while their leader dies. Raft and Paxos each meet every
  * workload of transactions, every transport, and every pair of storage and store.
  */
+@Tag("slow")
 class WorkloadIT {
 
     private static final boolean SOAK = Boolean.getBoolean("quorate.soak");

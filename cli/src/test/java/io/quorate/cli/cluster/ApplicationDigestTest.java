@@ -11,10 +11,12 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.runtime.group.Group;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code cluster digest} at an application's admin port. */
+@Tag("slow")
 class ApplicationDigestTest {
 
     @Test

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An admin port with the certificates of {@code quorate init}, and tokens of {@code quorate token}.
  */
+@Tag("slow")
 class ApplicationSecurityTest {
 
     @TempDir private Path folder;

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The members of a cluster of {@code quorate up} change without an editor. */
+@Tag("slow")
 class ManagedNodesTest {
 
     @TempDir Path directory;

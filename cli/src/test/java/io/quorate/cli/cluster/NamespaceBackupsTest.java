@@ -16,10 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The backups of further namespaces, and the namespaces that begin with them. */
+@Tag("slow")
 class NamespaceBackupsTest {
     @TempDir Path directory;
     private String endpoints = "";

@@ -23,12 +23,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node that has lost its data comes back under its own number, as a pod with a new volume does.
  */
+@Tag("slow")
 class ReplaceTest {
 
     @TempDir Path directory;

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code cluster salvage --at} gives the state at a point, or says which states the files have. */
+@Tag("slow")
 class SalvageAtTest {
 
     private static final Pattern KEY = Pattern.compile("key-[a-z]");

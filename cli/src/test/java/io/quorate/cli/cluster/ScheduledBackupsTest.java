@@ -30,10 +30,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server's scheduled backups in a folder, and the commands that read them. */
+@Tag("slow")
 class ScheduledBackupsTest {
     @TempDir Path directory;
 

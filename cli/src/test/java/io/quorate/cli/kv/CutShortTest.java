@@ -24,9 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands that end when a part of their work is done. */
+@Tag("slow")
 class CutShortTest extends StandaloneNode {
 
     private record BreaksAfter(AtomicInteger writes) implements OtherNetwork.Calls {

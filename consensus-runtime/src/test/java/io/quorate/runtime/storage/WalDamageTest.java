@@ -13,9 +13,11 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damage to a log of 50 records, each synced by itself: every byte of it, one after the other. */
+@Tag("slow")
 class WalDamageTest {
 
     private static final int RECORDS = 50;

@@ -3,8 +3,10 @@ package io.quorate.kv.rocksdb;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.testkit.kv.KvStoreTck;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** The kit, with a store that is durable by itself and writes many small files. */
+@Tag("slow")
 final class LoggedRocksKvStoreTest extends KvStoreTck {
 
     @Override

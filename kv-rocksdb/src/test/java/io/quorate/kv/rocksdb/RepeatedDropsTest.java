@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.rocksdb.RocksDB;
 
 /** Column families that are dropped and created again and again, as a Redis flush does. */
 @Timeout(120)
+@Tag("slow")
 final class RepeatedDropsTest {
 
     private static final int LARGE = SmallFamily.ENTRIES_MAX + 1;

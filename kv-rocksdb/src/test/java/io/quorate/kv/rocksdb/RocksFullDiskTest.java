@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A store whose files cannot be written. Links to {@code /dev/full} stand in for a full disk. */
 @Timeout(120)
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 final class RocksFullDiskTest {
 
     private static final Path FULL = Path.of("/dev/full");

@@ -33,11 +33,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A store that defers writes, beside one that stores each at once with its before-image. */
+@Tag("slow")
 class DeferredWritesTest {
 
     private static final String MAIN = KvStore.DEFAULT_COLUMN_FAMILY;

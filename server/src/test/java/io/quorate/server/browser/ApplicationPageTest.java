@@ -1,7 +1,6 @@
 package io.quorate.server.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.api.Codec;
 import io.quorate.api.Concern;
@@ -16,16 +15,19 @@ import io.quorate.backup.archive.Identities;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.group.Group;
 import io.quorate.server.node.TestNodes;
+import io.quorate.testing.ExternalProgram;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cluster page of an application's group, in a browser. */
+@Tag("slow")
 class ApplicationPageTest {
 
     private static final String TEXT = "document.body.innerText";
@@ -34,7 +36,7 @@ class ApplicationPageTest {
 
     @Test
     void pageShowsVersionsAndConcernsAsTextAndNothingAboutKeys() throws Exception {
-        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        ExternalProgram.CHROMIUM.require();
         List<String> addresses =
                 UnusedPorts.find(6).stream().map(port -> "localhost:" + port).toList();
         List<Member> members = Member.voters(addresses.get(0), addresses.get(1));
@@ -89,7 +91,7 @@ class ApplicationPageTest {
 
     @Test
     void pageShowsHowFarTheBackupsReachAndWhyTheyFail() throws Exception {
-        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        ExternalProgram.CHROMIUM.require();
         List<String> addresses =
                 UnusedPorts.find(3).stream().map(port -> "localhost:" + port).toList();
         Path store = Files.createFile(folder.resolve("store"));

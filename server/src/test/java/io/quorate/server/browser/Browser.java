@@ -2,7 +2,7 @@ package io.quorate.server.browser;
 
 import io.quorate.server.JsonText;
 import io.quorate.server.node.TestNodes;
-import java.io.File;
+import io.quorate.testing.ExternalProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,9 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,11 +20,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Browser implements AutoCloseable {
 
-    /** Why a test is skipped. */
-    public static final String MISSING = "no Chromium on the PATH; apt-get install chromium";
-
-    private static final List<String> NAMES =
-            List.of("chromium", "chromium-browser", "google-chrome", "chrome");
     private static final long START_SECONDS = TestNodes.PATIENCE.toSeconds();
 
     private final Process process;
@@ -40,23 +33,14 @@ public final class Browser implements AutoCloseable {
         this.address = address;
     }
 
-    /** The program, if this machine has it. */
-    public static Optional<Path> program() {
-        String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
-        return Arrays.stream(path.split(File.pathSeparator, -1))
-                .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
-                .filter(Files::isExecutable)
-                .findFirst();
-    }
-
     /**
-     * Starts the program.
+     * Starts the program, or ends the test if it is missing.
      *
      * @param folder an empty folder for its files
      */
     public static Browser start(Path folder) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
-        command.add(program().orElseThrow(() -> new IllegalStateException(MISSING)).toString());
+        command.add(ExternalProgram.CHROMIUM.require());
         command.addAll(
                 List.of(
                         "--headless=new",

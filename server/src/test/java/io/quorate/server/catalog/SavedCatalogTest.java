@@ -9,9 +9,11 @@ import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SavedCatalogTest {
     private static final NamespaceCatalog CATALOG =
             NamespaceCatalog.newBuilder()

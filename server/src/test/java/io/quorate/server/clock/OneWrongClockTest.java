@@ -25,12 +25,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One wrong clock shortens no deadline, whichever nodes run and lead. */
+@Tag("slow")
 class OneWrongClockTest {
     private static final int WORLDS = Integer.getInteger("quorate.server.worlds", 30);
     private static final long HOUR = 3_600_000;

@@ -6,9 +6,11 @@ import io.quorate.process.SameJava;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A scan takes the same memory whether it goes through few keys or many. */
+@Tag("slow")
 class ScanMemoryTest {
 
     /** The data is larger than the memory of the process. */

@@ -22,10 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client's transactions and sessions against real nodes. */
+@Tag("slow")
 class ClientTransactionsTest {
 
     private static final ReadMode FRESH = ReadMode.LINEARIZABLE;

@@ -1,19 +1,20 @@
 package io.quorate.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.server.browser.Browser;
 import io.quorate.server.browser.Tab;
+import io.quorate.testing.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The page for people in a real browser, through the losses of a cluster. Leaves pictures in {@code
  * target/pages}.
  */
+@Tag("slow")
 class ClusterPageTest {
 
     private static final String STATE = "document.getElementById('state').textContent";
@@ -35,7 +37,7 @@ class ClusterPageTest {
 
     @Test
     void pageReportsTheTruthWhileNodesComeAndGo() throws Exception {
-        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        ExternalProgram.CHROMIUM.require();
         Path profile = Files.createDirectory(folder.resolve("browser"));
         try (TestNodes nodes =
                         TestNodes.replicated(
@@ -109,7 +111,7 @@ class ClusterPageTest {
 
     @Test
     void pageFollowsAChangeOfEngine() throws Exception {
-        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        ExternalProgram.CHROMIUM.require();
         try (TestNodes nodes =
                         TestNodes.replicated(
                                 folder,

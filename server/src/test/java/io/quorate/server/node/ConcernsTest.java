@@ -18,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What running nodes show about problems and changes that an operator has to know of. */
+@Tag("slow")
 class ConcernsTest {
     private static final String HTTP = "http.listen=localhost:0";
 

@@ -36,10 +36,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates, authorities and tokens that change while nodes run. */
+@Tag("slow")
 class CredentialsTest {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 

@@ -1,10 +1,9 @@
 package io.quorate.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.server.JsonText;
-import java.io.File;
+import io.quorate.testing.ExternalProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,17 +14,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The files with which operators deploy and watch a cluster fit the server. */
+@Tag("slow")
 class DeployFilesTest {
 
     private static final Path DEPLOY = Path.of("../deploy");
@@ -71,14 +71,12 @@ class DeployFilesTest {
 
     @Test
     void alertsFireAsTheirTestsSay() throws Exception {
-        Optional<Path> promtool =
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .map(folder -> Path.of(folder, "promtool"))
-                        .filter(Files::isExecutable)
-                        .findFirst();
-        assumeTrue(promtool.isPresent(), "promtool is not installed");
         Process process =
-                new ProcessBuilder(promtool.get().toString(), "test", "rules", "alerts-test.yaml")
+                new ProcessBuilder(
+                                ExternalProgram.PROMTOOL.require(),
+                                "test",
+                                "rules",
+                                "alerts-test.yaml")
                         .directory(DEPLOY.resolve("prometheus").toFile())
                         .redirectErrorStream(true)
                         .start();

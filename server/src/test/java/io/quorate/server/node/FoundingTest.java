@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster is founded once, and its nodes take nothing from those of another history. */
+@Tag("slow")
 class FoundingTest {
     private static final Bytes KEY = Bytes.utf8("k");
 

@@ -15,12 +15,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters in the middle of a change of their settings. */
+@Tag("slow")
 class MixedSettingsTest {
     private static final Bytes KEY = Bytes.utf8("k".repeat(1 << 20));
     private static final Bytes VALUE = Bytes.wrap(new byte[8 << 20]);

@@ -28,10 +28,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node is ready only while its writes would work. */
+@Tag("slow")
 class ReadinessTest {
 
     @TempDir Path directory;

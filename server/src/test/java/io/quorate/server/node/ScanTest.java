@@ -21,11 +21,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Long ranges over the wire: all of one version, and no more in memory than a few parts. */
+@Tag("slow")
 class ScanTest {
 
     private static final String MAIN = "default";

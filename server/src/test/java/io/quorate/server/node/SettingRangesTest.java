@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Walks the schema: both ends of each range are accepted, and what is accepted starts. */
+@Tag("slow")
 class SettingRangesTest {
     private static final int MIXTURES = Integer.getInteger("quorate.mixtures", 2);
 

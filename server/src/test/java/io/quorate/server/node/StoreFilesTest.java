@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member repairs each file of its store; a standalone node stops for its operator. */
+@Tag("slow")
 class StoreFilesTest {
 
     private static final Bytes KEY = Bytes.utf8("key");

@@ -37,10 +37,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster changes its engine, and everything around the engine goes on. */
+@Tag("slow")
 class SwitchEngineTest {
 
     private static final String MAIN = "default";

@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that run while the token in their file is replaced. */
+@Tag("slow")
 class TokenRotationTest {
     private static final String MAIN = KvStore.DEFAULT_COLUMN_FAMILY;
     private static final Bytes BEFORE = Bytes.utf8("before");

@@ -59,9 +59,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class NamespaceRoutingTest {
     private static final long PATIENCE_NANOS = TestNodes.PATIENCE.toNanos();
     private static final GetRequest GET =

@@ -42,11 +42,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A trial and a start come to the same verdict, whichever byte of a node's files is damaged. */
+@Tag("slow")
 class NodeTrialTest {
 
     /** How many bytes of each file are damaged, one after the other. */

@@ -6,14 +6,15 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * A parser under test. The rule: every input gives a result or a clean refusal, within a cap on
  * time and memory. Each build replays the seeds and the {@link Corpus}; with {@code
  * quorate.fuzz.seconds}, Jazzer {@link Search searches} on from them.
  */
+@Tag("slow")
 public abstract class FuzzTarget {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -60,7 +61,7 @@ public abstract class FuzzTarget {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Search.SECONDS, matches = "[1-9][0-9]*")
+    @Tag("soak")
     final void searchFindsNothing() throws Exception {
         new Search(this, 20).run(Integer.getInteger(Search.SECONDS));
     }

@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Plants each kind of fault in a small parser, and sees the replay or the search find it. */
+@Tag("slow")
 class HarnessTest {
 
     private static final int REFUSES = 1;
@@ -55,7 +56,7 @@ class HarnessTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Search.SECONDS, matches = "[1-9][0-9]*")
+    @Tag("soak")
     void theSearchFindsAFaultBehindAMagicNumber() {
         assertThatThrownBy(() -> new Search(new Guarded(), 1).run(600))
                 .hasMessageContaining("IllegalStateException: planted");

@@ -27,10 +27,12 @@ import java.util.concurrent.locks.StampedLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The schedules come between a check and its act, whatever makes each of the two atomic. */
+@Tag("slow")
 class CheckThenActTest {
 
     private static final Semaphore PERMITS = new Semaphore(0, true);

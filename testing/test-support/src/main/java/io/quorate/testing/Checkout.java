@@ -31,7 +31,11 @@ public final class Checkout {
 
     /** The folder of each module, by the name of its artifact. */
     public static Map<String, Path> modules() {
-        Path root = root();
+        return modules(root());
+    }
+
+    /** As {@link #modules()}, for another checkout. */
+    public static Map<String, Path> modules(Path root) {
         Map<String, Path> modules = new LinkedHashMap<>();
         Matcher module = MODULE.matcher(pomIn(root));
         while (module.find()) {

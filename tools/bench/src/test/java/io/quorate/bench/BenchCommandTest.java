@@ -10,10 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class BenchCommandTest {
 
     @TempDir private Path folder;
@@ -134,7 +135,7 @@ class BenchCommandTest {
 
     /** {@code CounterBenchmarkTest} kills a leader's process in every build. */
     @Test
-    @EnabledIfSystemProperty(named = "quorate.soak", matches = "true")
+    @Tag("soak")
     void leaderIsKilledAndNothingIsLost() throws IOException {
         Path json = folder.resolve("out.json");
         Cli bench =

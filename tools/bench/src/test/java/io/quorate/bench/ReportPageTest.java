@@ -1,24 +1,26 @@
 package io.quorate.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.cli.Cli;
 import io.quorate.server.browser.Browser;
 import io.quorate.server.browser.Tab;
+import io.quorate.testing.ExternalProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of {@code bench --report} in a real browser. */
+@Tag("slow")
 class ReportPageTest {
 
     @TempDir private Path folder;
 
     @Test
     void pageShowsItsAnswerFirstAndFitsAPhone() throws Exception {
-        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        ExternalProgram.CHROMIUM.require();
         Path file = folder.resolve("out.html");
         Cli bench =
                 Cli.run(

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.quorate.testkit.sim.EngineChanges;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Engines take each other's place in simulated worlds, under all faults. */
+@Tag("slow")
 class ChangingEnginesTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 100);
@@ -43,10 +44,7 @@ class ChangingEnginesTest {
 
     @ParameterizedTest
     @MethodSource("io.quorate.simulation.PlantedMistake#all")
-    @EnabledIfSystemProperty(
-            named = "quorate.planted.worlds",
-            matches = ".+",
-            disabledReason = "takes minutes; -Psoak runs it")
+    @Tag("soak")
     void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
         SEARCH.find(mistake, EngineChangeWorlds.class);
     }

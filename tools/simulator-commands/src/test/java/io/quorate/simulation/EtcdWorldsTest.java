@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /**
  * Transactions, watches, leases and compactions of etcd's API against a model, under all faults.
  */
+@Tag("slow")
 class EtcdWorldsTest {
 
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 7, 16);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Nodes with several groups keep every rule under all faults, and the worlds find mistakes in them.
  */
+@Tag("slow")
 class GroupSimulationTest {
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 6, 40);
 

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Namespaces follow their catalog under all faults, and the worlds find mistakes in the moves. */
+@Tag("slow")
 class NamespaceSimulationTest {
 
     private static final int WORLDS = WorldRange.size("quorate.namespace.worlds", 3, 2_000);

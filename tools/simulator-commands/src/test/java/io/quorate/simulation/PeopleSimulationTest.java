@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * No act of an operator loses a write or mixes two histories, and the worlds find mistakes in the
  * rules that see to that.
  */
+@Tag("slow")
 class PeopleSimulationTest {
     private static final int WORLDS = Integer.getInteger("quorate.people.worlds", 12);
 

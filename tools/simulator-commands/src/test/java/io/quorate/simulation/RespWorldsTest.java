@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The Redis commands behave like their model under all faults, and the model finds mistakes. */
+@Tag("slow")
 class RespWorldsTest {
 
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 10, 16);

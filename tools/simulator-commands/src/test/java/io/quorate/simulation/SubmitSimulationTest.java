@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * {@code submit} applies each command once under all faults, and the worlds find mistakes in it.
  */
+@Tag("slow")
 class SubmitSimulationTest {
 
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 10, 60);
@@ -156,10 +157,7 @@ class SubmitSimulationTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "quorate.planted.worlds",
-            matches = ".+",
-            disabledReason = "needs hundreds of worlds; -Psoak runs it")
+    @Tag("soak")
     void aKeyThatExpiresByAClockThatIsBehindIsFound() throws Exception {
         aPlantedMistakeIsFound(
                 new PlantedMistake(

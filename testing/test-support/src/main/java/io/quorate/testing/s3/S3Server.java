@@ -3,6 +3,7 @@ package io.quorate.testing.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.process.UnusedPorts;
+import io.quorate.testing.ExternalProgram;
 import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -14,10 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A SeaweedFS process with one bucket. It listens on loopback alone, and calls nobody. The program
@@ -57,9 +55,7 @@ public final class S3Server implements AutoCloseable {
      * test if there is none.
      */
     public static S3Server start(Path folder) throws IOException, InterruptedException {
-        Optional<String> program = program();
-        Assumptions.assumeTrue(program.isPresent(), "SeaweedFS (weed) is not installed");
-        S3Server server = new S3Server(program.orElseThrow(), folder);
+        S3Server server = new S3Server(ExternalProgram.SEAWEEDFS.require(), folder);
         Files.createDirectories(folder.resolve("data"));
         Files.writeString(folder.resolve("identities.json"), IDENTITIES);
         Files.writeString(folder.resolve("secret"), SECRET);
@@ -70,18 +66,6 @@ public final class S3Server implements AutoCloseable {
         server.await("PUT", probe, "ready");
         server.await("DELETE", probe, "");
         return server;
-    }
-
-    private static Optional<String> program() {
-        return Optional.ofNullable(System.getenv("SEAWEEDFS"))
-                .filter(named -> !named.isEmpty())
-                .or(
-                        () ->
-                                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                                        .map(each -> Path.of(each, "weed"))
-                                        .filter(Files::isExecutable)
-                                        .map(found -> found.toAbsolutePath().toString())
-                                        .findFirst());
     }
 
     public String endpoint() {

@@ -1,7 +1,6 @@
 package io.quorate.bench.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -10,14 +9,17 @@ import io.quorate.api.Decision;
 import io.quorate.cli.Cli;
 import io.quorate.server.browser.Browser;
 import io.quorate.server.browser.Tab;
+import io.quorate.testing.ExternalProgram;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class GroupsCommandTest {
     @TempDir private Path folder;
 
@@ -48,7 +50,7 @@ class GroupsCommandTest {
         assertThat(report.get("idleCoresPerNode").getAsDouble()).isNotNegative();
         assertThat(report.get("acknowledged").getAsLong()).isGreaterThan(6);
         assertThat(report.get("lost").getAsLong()).isZero();
-        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        ExternalProgram.CHROMIUM.require();
         try (Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
                 Tab tab = browser.open(page.toUri().toString())) {
             tab.await("document.body.dataset.shown === 'true'");

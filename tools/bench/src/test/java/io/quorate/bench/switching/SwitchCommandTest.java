@@ -13,9 +13,11 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SwitchCommandTest {
 
     @TempDir private Path folder;
@@ -48,9 +50,7 @@ class SwitchCommandTest {
         assertThat(bench.out().lines()).allMatch(line -> line.length() <= Table.COLUMNS);
         assertThat(data).isEmptyDirectory();
         assertThat(folder.resolve("grpc/node-1.log")).exists();
-        if (Browser.program().isPresent()) {
-            assertShown(page);
-        }
+        assertShown(page);
     }
 
     private void assertShown(Path file) throws Exception {
