@@ -1,0 +1,178 @@
+package io.quorate.it;
+
+import static io.quorate.it.Polling.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
+import io.quorate.process.UnusedPorts;
+import io.quorate.testing.Checkout;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Processes of released builds beside those of this one. */
+@Tag("slow")
+@Timeout(1_800)
+class UpgradeIT {
+
+    private static final Path NEW = Checkout.root();
+
+    @TempDir Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"raft, grpc, paxos", "paxos, thrift, raft"})
+    void serversOfTheLastReleaseWorkBesideNewOnes(
+            String engine, String transport, String otherEngine) throws Exception {
+        Path old = Release.last().checkout();
+        try (MixedCluster cluster = new MixedCluster(directory, old, engine, transport)) {
+            cluster.up(old);
+            cluster.addNamespace("shop", otherEngine);
+            cluster.writeAt(1);
+
+            upgrade(cluster, 3);
+            exercise(cluster, 3, NEW, old);
+            upgrade(cluster, 2);
+            exercise(cluster, 1, old, NEW);
+            upgrade(cluster, 1);
+
+            cluster.checkAt(1);
+            assertThat(cluster.done(old, "kv", "get", "key1", "--timeout=60")).contains("key1");
+        }
+    }
+
+    private static void upgrade(MixedCluster cluster, int node) throws Exception {
+        cluster.down("--node=" + node);
+        cluster.up(NEW);
+    }
+
+    /** One node runs a build of its own, and the two others another. */
+    private static void exercise(MixedCluster cluster, int single, Path ofSingle, Path ofOthers)
+            throws Exception {
+        int other = 2;
+        int killed = single == 1 ? 3 : 1;
+
+        // Without the third node, each election and each write needs both builds.
+        cluster.elect(killed);
+        cluster.down("--kill", "--node=" + killed);
+        cluster.writeAt(single);
+        cluster.elect(single);
+        cluster.writeAt(other);
+        cluster.elect(other);
+        cluster.writeAt(single);
+        cluster.up(ofOthers);
+        cluster.checkAt(single);
+
+        cluster.down("--kill", "--node=" + single);
+        cluster.wipe(single);
+        cluster.writeAt(other);
+        cluster.done(ofSingle, "cluster", "replace", "" + single, "--wait=150", "--timeout=60");
+        cluster.writeAt(single);
+        cluster.checkAt(single);
+
+        cluster.down("--node=" + single);
+        cluster.writeAt(other);
+        Process rebuilt = cluster.serve(ofSingle, single, "--rebuild");
+        try {
+            cluster.awaitOutput(rebuilt, "node " + single + " of cluster ");
+            cluster.writeAt(single);
+            cluster.checkAt(single);
+        } finally {
+            rebuilt.destroy();
+            rebuilt.waitFor();
+        }
+        cluster.up(ofSingle);
+    }
+
+    @Test
+    void aClusterOf030RefusesARollingUpgradeAndIsUpgradedAllAtOnce() throws Exception {
+        Path old = Release.of("0.3.0").checkout();
+        try (MixedCluster cluster = new MixedCluster(directory, old, "raft", "grpc")) {
+            cluster.up(old);
+            cluster.writeAt(1);
+            cluster.done(old, "cluster", "snapshot", "--timeout=60");
+            cluster.writeAt(2);
+
+            cluster.down("--node=3");
+            Process early = cluster.serve(NEW, 3);
+            try {
+                cluster.awaitOutput(early, "runs Quorate 0.3.0 or older");
+                cluster.awaitOutput(early, "stop all nodes and upgrade them together");
+                cluster.writeAt(1);
+            } finally {
+                early.destroy();
+                early.waitFor();
+            }
+
+            cluster.down();
+            cluster.up(NEW);
+            cluster.writeAt(3);
+            cluster.checkAt(3);
+            cluster.addNamespace("shop", "paxos");
+            assertThat(cluster.done(old, "kv", "get", "key1", "--timeout=60")).contains("key1");
+        }
+    }
+
+    /** Two replicas, so that each decision needs both builds. */
+    @ParameterizedTest
+    @CsvSource({"raft, thrift", "paxos, grpc"})
+    void aReplicaOfTheLastReleaseWorksBesideANewOne(String engine, String transport)
+            throws Exception {
+        List<Integer> ports = UnusedPorts.find(2);
+        String[] arguments = {
+            directory.toString(),
+            engine,
+            transport,
+            "127.0.0.1:" + ports.get(0),
+            "127.0.0.1:" + ports.get(1)
+        };
+        String classPath =
+                Release.last().checkout()
+                        + "/cli/target/quorate/lib/*"
+                        + File.pathSeparator
+                        + NEW
+                        + "/it-tests/target/test-classes";
+        List<String> command = OutsideProjects.java("-cp", classPath, NotesProcess.class.getName());
+        command.addAll(List.of(arguments));
+        Process old =
+                new ProcessBuilder(command)
+                        .redirectError(directory.resolve("old.log").toFile())
+                        .start();
+        RecordedApplication.Notes notes = new RecordedApplication.Notes();
+        try (Replica replica = NotesProcess.start(2, notes, arguments);
+                BufferedReader results = old.inputReader(UTF_8);
+                Writer commands = old.outputWriter(UTF_8)) {
+            StringBuilder expected = new StringBuilder();
+            for (int leader : List.of(1, 2)) {
+                await(
+                        "node " + leader + " to lead",
+                        () ->
+                                replica.admin()
+                                        .transferLeadership(NodeId.of(leader))
+                                        .handle((done, failure) -> failure == null)
+                                        .toCompletableFuture()
+                                        .join());
+                commands.append("old" + leader + "\n").flush();
+                expected.append("old" + leader + ";");
+                assertThat(results.lines().filter(line -> line.startsWith("old")).findFirst())
+                        .contains(expected.toString());
+                expected.append("new" + leader + ";");
+                assertThat(replica.typed(notes).submit("new" + leader).toCompletableFuture().join())
+                        .isEqualTo(expected.toString());
+                assertThat(replica.admin().digest().toCompletableFuture().join().isEqual())
+                        .isTrue();
+            }
+        } finally {
+            old.destroyForcibly().waitFor();
+        }
+    }
+}
