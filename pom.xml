@@ -142,8 +142,10 @@
     <skipTests>false</skipTests>
     <!-- The tags of the tests that do not run; see docs/TESTING.md. -->
     <excludedGroups>slow,soak</excludedGroups>
-    <!-- How many JVMs run a module's tests side by side. -->
-    <test.forks>2</test.forks>
+    <!-- How many JVMs run a module's tests side by side: usually, and where most tests wait for
+      nodes. Each JVM must load and compile the product again, which pays off only for slow tests. -->
+    <test.forks>1</test.forks>
+    <test.forks.nodes>2</test.forks.nodes>
     <!-- The last compiler of these JVMs and of the processes that they start: the first one suits
       short tests, the fourth long computations. -->
     <test.compiler>1</test.compiler>
@@ -998,6 +1000,8 @@
       </activation>
       <properties>
         <excludedGroups>soak</excludedGroups>
+        <test.forks>2</test.forks>
+        <test.forks.nodes>3</test.forks.nodes>
       </properties>
     </profile>
     <profile>
@@ -1018,6 +1022,7 @@
       <id>soak</id>
       <properties>
         <excludedGroups/>
+        <test.forks>2</test.forks>
         <test.shortcuts>-XX:+UseParallelGC</test.shortcuts>
         <test.launcher/>
       </properties>

@@ -15,7 +15,7 @@
   <description>The quorate command, which runs nodes, reads and writes keys, and operates clusters.</description>
 
   <properties>
-    <test.forks>3</test.forks>
+    <test.forks>${test.forks.nodes}</test.forks>
     <test.threads>true</test.threads>
   </properties>
 

@@ -16,9 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Its tests wait for elections and for processes, and no other module runs beside it.
-         More forks take longer: each must load and compile the whole server. -->
-    <test.forks>3</test.forks>
+    <test.forks>${test.forks.nodes}</test.forks>
     <test.threads>true</test.threads>
     <quorate.bank.kills>1</quorate.bank.kills>
   </properties>

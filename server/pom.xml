@@ -15,8 +15,7 @@
   <description>A node of Quorate's replicated key-value server, which a Java program can embed. Brings Raft, gRPC and RocksDB.</description>
 
   <properties>
-    <!-- Most of its tests wait for elections. -->
-    <test.forks>4</test.forks>
+    <test.forks>${test.forks.nodes}</test.forks>
     <test.threads>true</test.threads>
     <quorate.server.worlds>30</quorate.server.worlds>
   </properties>

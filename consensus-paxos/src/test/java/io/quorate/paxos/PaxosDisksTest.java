@@ -32,10 +32,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The protocol's test vectors that need whole replicas: failing disks, and foreign messages. */
+@Tag("slow")
 class PaxosDisksTest {
 
     private static final long FOREIGN_ROUND = 900_000;

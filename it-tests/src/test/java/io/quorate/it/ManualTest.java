@@ -130,7 +130,7 @@ class ManualTest {
                 }
                 for (MatchResult option : OPTION.matcher(span.group(1)).results().toList()) {
                     if (!OF_OTHERS.contains(option.group())
-                            && !span.group(1).matches("(redis-cli|kubectl) .*")) {
+                            && !span.group(1).matches("(redis-cli|kubectl|\\./verify) .*")) {
                         assertThat(options).as(page.name()).contains(option.group());
                     }
                 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource(RECORDED)
+    @Tag("slow")
     void scheduledBackupsAreIntactAndRestore(Release release) throws IOException {
         Path server = unpack(release, "server");
         for (String namespace : RecordedServer.namespaces()) {
@@ -95,6 +97,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource(RECORDED)
+    @Tag("slow")
     void aBackupFileRestores(Release release) throws IOException {
         try (PortableCluster cluster =
                 restored(unpack(release, "server/manual.backup").toString())) {

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
  * Runs every subcommand of {@code kv} with the options of the group, and looks for their effect.
  */
+@Tag("slow")
 class GroupOptionsTest extends StandaloneNode {
 
     /** Arguments for each subcommand. {@link ShellTest} covers the shell. */

@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may do what where, in a cluster that requires a login. Node 1 relays the calls of shop. */
 @Timeout(240)
+@Tag("slow")
 class NamespaceRightsTest {
 
     @TempDir private static Path directory;

@@ -35,12 +35,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may make which call at the admin port of a running replica. */
 @Timeout(120)
+@Tag("slow")
 class PortAccessTest {
 
     private static final List<String> READS =

@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Calls end, whatever nodes say. */
 @Timeout(60)
+@Tag("slow")
 class CallsTest {
 
     private static KvFailure ledByNobody() {

@@ -59,11 +59,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Calls that share a stream end as they would alone. */
 @Timeout(120)
+@Tag("slow")
 class CallStreamTest {
 
     private static final long LONG = TimeUnit.SECONDS.toNanos(60);

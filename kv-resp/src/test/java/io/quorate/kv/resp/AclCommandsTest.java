@@ -11,11 +11,13 @@ import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.kv.resp.TestFrontEnd.Peer;
 import io.quorate.kv.resp.program.wire.Text;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class AclCommandsTest extends WithUsers {
 
     private static final Grant OF_ETCD =

@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 
 /** Closing during queries and snapshots, failed writes, and files that stay behind. */
+@Tag("slow")
 final class RocksLifecycleTest {
 
     @TempDir Path scratch;

@@ -51,6 +51,7 @@ import org.apache.thrift.protocol.TMessageType;
 import org.apache.thrift.protocol.TType;
 import org.apache.thrift.transport.TMemoryBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits that a front end sets to clients that it does not know. */
 @Timeout(120)
+@Tag("slow")
 class ThriftFrontEndTest {
 
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(60);

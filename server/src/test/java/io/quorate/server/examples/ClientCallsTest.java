@@ -46,6 +46,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the samples of the page on the Java client. {@link ExamplesTest} checks that the page shows
  * the lines between the marks, in this order.
  */
+@Tag("slow")
 class ClientCallsTest {
 
     private static TestNodes nodes;

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the sample of the page on embedding; {@link ExamplesTest} checks that the page shows it. */
+@Tag("slow")
 class EmbeddedNodeTest {
 
     @Test

@@ -21,10 +21,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node refuses a folder that is not its own, and leaves it unchanged. */
+@Tag("slow")
 class ForeignDirectoryTest {
 
     @TempDir Path directory;

@@ -30,10 +30,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a cluster tells of its clients' requests and keys, and to whom. */
+@Tag("slow")
 class TopTest {
 
     private static final TopRequest WITH_KEYS = TopRequest.newBuilder().setWithKeys(true).build();

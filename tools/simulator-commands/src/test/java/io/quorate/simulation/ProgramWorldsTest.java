@@ -23,10 +23,12 @@ import io.quorate.testkit.sim.Simulation;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs and deadlines in simulated worlds of every engine, under all faults. */
+@Tag("slow")
 class ProgramWorldsTest {
 
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 9, 30);

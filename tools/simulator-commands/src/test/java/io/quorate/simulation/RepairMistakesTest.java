@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The simulator finds mistakes in the repair of damaged storage. */
+@Tag("slow")
 class RepairMistakesTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.planted.worlds", 26);

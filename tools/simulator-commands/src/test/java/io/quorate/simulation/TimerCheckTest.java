@@ -25,9 +25,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The check that applications use runs state machines with time, and lets their timers fire. */
+@Tag("slow")
 class TimerCheckTest {
 
     private static final Duration HOLD = Duration.ofDays(30);

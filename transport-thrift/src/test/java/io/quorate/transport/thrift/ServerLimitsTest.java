@@ -31,6 +31,7 @@ import java.util.Map;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A caller cannot exceed any bound of a node. */
 @Timeout(120)
+@Tag("slow")
 class ServerLimitsTest {
 
     private final TransportRig rig = new TransportRig(new ThriftTransportProvider());

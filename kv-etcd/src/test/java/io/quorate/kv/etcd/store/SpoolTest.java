@@ -38,12 +38,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replies that are larger than a node's memory for clients. */
+@Tag("slow")
 class SpoolTest {
     private static final int MEMORY_BYTES = 1 << 20;
     private static final int KEYS = 1_500;

@@ -6,8 +6,10 @@ import io.quorate.bench.Arguments;
 import io.quorate.bench.transport.TransportReport.Summary;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class TransportBenchmarkTest {
 
     @Test

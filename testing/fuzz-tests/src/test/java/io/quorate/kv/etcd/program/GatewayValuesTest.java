@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.quorate.fuzz.WrongValues;
 import io.quorate.kv.etcd.store.GatewayClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class GatewayValuesTest {
 
     /** Each request goes alone, and without those that expand to megabytes. */
