@@ -39,9 +39,7 @@ public final class ForwardingService implements KvService {
      */
     private static final int REASON_LENGTH_MAX = 300;
 
-    /** How often a call is tried while the leader's report is pending, and how many times. */
-    private static final long REPORT_POLL_MILLIS = 20;
-
+    /** How often a call is tried again while the leader's report is pending: for about 2 s. */
     private static final int REPORT_POLLS_MAX = 100;
 
     /**
@@ -202,17 +200,15 @@ public final class ForwardingService implements KvService {
          * A call that could not be sent before the leader's report waits for that. One that its
          * front end repeats does not: it comes again without the requests whose clients have left.
          */
-        private CompletableFuture<A> onFailure(
+        private CompletionStage<A> onFailure(
                 NodeId leader, Supplier<KvFailure> refusal, KvFailure failure) {
             boolean isUnsent = !failure.isAnswer() && !failure.detail().getOutcomeUnknown();
-            if (isUnsent
-                    && !isRepeated
-                    && ++reportPolls <= REPORT_POLLS_MAX
-                    && group.peers().isReportPending(leader)) {
-                return CompletableFuture.completedFuture(leader)
-                        .thenComposeAsync(
-                                same -> forward(same, refusal),
-                                retry -> group.scheduler().after(REPORT_POLL_MILLIS, retry));
+            Optional<CompletionStage<Void>> next =
+                    isUnsent && !isRepeated && ++reportPolls <= REPORT_POLLS_MAX
+                            ? group.peers().nextAttempt(leader)
+                            : Optional.empty();
+            if (next.isPresent()) {
+                return next.get().thenCompose(due -> forward(leader, refusal));
             }
             return CompletableFuture.failedFuture(failureForCaller(method, refusal.get(), failure));
         }

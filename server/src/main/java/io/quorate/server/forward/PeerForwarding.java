@@ -49,6 +49,7 @@ public final class PeerForwarding implements NodeService {
     /** The name for a write that goes to {@link BatchWrites}. */
     private static final String BATCH = "Batch";
 
+    private static final long REPORT_POLL_MILLIS = 20;
     private static final int MESSAGE_BYTES_MAX = 64 << 10;
     private static final byte REPLY = 0;
     private static final byte FAILURE = 1;
@@ -94,9 +95,12 @@ public final class PeerForwarding implements NodeService {
     }
 
     private final PeerDirectory peers;
+    private final Scheduler scheduler;
     private final ForwardedCalls calls;
     private volatile @Nullable Services services;
     private boolean isStarted;
+    private boolean isStopped;
+    private CompletableFuture<Void> reportPoll = CompletableFuture.completedFuture(null);
 
     /** The calls of peers that have no answer yet, and one more until {@link #drain}. */
     private final AtomicInteger unanswered = new AtomicInteger(1);
@@ -124,6 +128,7 @@ public final class PeerForwarding implements NodeService {
             PeerCalls.Route route, long pendingBytesMax, PeerDirectory peers, Scheduler scheduler) {
         Transport transport = route.transport();
         this.peers = peers;
+        this.scheduler = scheduler;
         this.calls =
                 new ForwardedCalls(
                         new ForwardLink(
@@ -159,9 +164,20 @@ public final class PeerForwarding implements NodeService {
         }
     }
 
-    /** Whether calls to a peer are refused only until it has reported its boot, which they name. */
-    boolean isReportPending(NodeId peer) {
-        return peers.isReportPending(peer);
+    /**
+     * Completes when a call that could not be sent may be tried again. Empty unless the peer has
+     * yet to report its boot, which a call must name.
+     */
+    synchronized Optional<CompletionStage<Void>> nextAttempt(NodeId peer) {
+        if (isStopped || !peers.isReportPending(peer)) {
+            return Optional.empty();
+        }
+        if (reportPoll.isDone()) {
+            CompletableFuture<Void> poll = new CompletableFuture<>();
+            scheduler.after(REPORT_POLL_MILLIS, () -> poll.complete(null));
+            reportPoll = poll;
+        }
+        return Optional.of(reportPoll);
     }
 
     /** Calls the leader. The result fails only with a {@link KvFailure}. */
@@ -281,5 +297,12 @@ public final class PeerForwarding implements NodeService {
         if (isStarted) {
             calls.close();
         }
+        CompletableFuture<Void> waiting;
+        synchronized (this) {
+            isStopped = true;
+            waiting = reportPoll;
+        }
+        // The scheduler of a stopped replica drops its tasks.
+        waiting.complete(null);
     }
 }

@@ -39,6 +39,7 @@ class ForwardingServiceTest {
 
     private final List<String> asked = new ArrayList<>();
     private TestPeers peers;
+    private PeerForwarding forwarding;
     private ForwardingService service;
     private String ownAnswer = NOT_LEADER;
     private String leadersAnswer = DONE;
@@ -48,6 +49,7 @@ class ForwardingServiceTest {
     void startNodes(@TempDir Path directory) throws IOException {
         peers = new TestPeers(directory);
         TestPeers.Peer node = peers.start(1, 0);
+        forwarding = forwardingOf(node);
         service =
                 new ForwardingService(
                         new ForwardingService.GroupParts(
@@ -59,7 +61,7 @@ class ForwardingServiceTest {
                                         KvLimits.DEFAULT,
                                         null,
                                         node.scheduler()),
-                                forwardingOf(node),
+                                forwarding,
                                 TIMEOUT.toNanos(),
                                 node.scheduler()),
                         handlers("own"),
@@ -214,6 +216,17 @@ class ForwardingServiceTest {
         restartLeaderWithoutItsReport();
         CompletableFuture<String> write = write(service);
         peers.advance(3_000);
+
+        assertThat(write).isCompletedWithValue(NOT_LEADER);
+    }
+
+    @Test
+    void aStopEndsTheWaitWithoutTheScheduler() {
+        restartLeaderWithoutItsReport();
+        CompletableFuture<String> write = write(service);
+        assertThat(write).isNotDone();
+
+        forwarding.stop();
 
         assertThat(write).isCompletedWithValue(NOT_LEADER);
     }
