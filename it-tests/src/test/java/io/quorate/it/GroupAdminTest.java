@@ -147,7 +147,7 @@ class GroupAdminTest {
         }
     }
 
-    /** As replicas of 0.3.0 do, node 2 runs its engine without a wrapper. */
+    /** Node 2 runs its engine without a wrapper. */
     @Test
     void aReplacementGivesNoCommandToAReplicaWithAPlainEngine() throws Exception {
         AtomicBoolean isPlain = new AtomicBoolean();

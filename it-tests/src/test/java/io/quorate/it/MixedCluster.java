@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +30,6 @@ import redis.clients.jedis.exceptions.JedisException;
  * keys in all protocols, and knows which were acknowledged.
  */
 final class MixedCluster implements AutoCloseable {
-
-    static final List<Integer> NODES = List.of(1, 2, 3);
 
     private final Path directory;
     private final Map<String, Integer> written = new TreeMap<>(Map.of("default", 0));
@@ -69,24 +66,11 @@ final class MixedCluster implements AutoCloseable {
                 checkout, directory, Map.of("QUORATE_DIR", folder().toString()), arguments);
     }
 
-    /** Runs a command of this build that starts no node, and may be repeated until it succeeds. */
-    String eventually(String... arguments) {
-        String[] all =
+    /** Repeats a command of this build, which starts no node, until it succeeds. */
+    private void eventually(String... arguments) {
+        Quorate.eventually(
                 Stream.concat(Stream.of(arguments), Stream.of("--dir=" + folder()))
-                        .toArray(String[]::new);
-        Quorate.Result[] last = new Quorate.Result[1];
-        try {
-            await(
-                    () -> {
-                        last[0] = Quorate.runHere(all);
-                        // A diverged replica may rebuild itself, so a later attempt would hide it.
-                        assertThat(last[0].out()).doesNotContain("STATES DIFFER");
-                        return last[0].exit() == 0;
-                    });
-        } catch (AssertionError e) {
-            throw new AssertionError(Arrays.toString(arguments) + ": " + last[0], e);
-        }
-        return last[0].out();
+                        .toArray(String[]::new));
     }
 
     private static String succeeded(Quorate.Result result) {
@@ -156,9 +140,17 @@ final class MixedCluster implements AutoCloseable {
         written.put(name, 0);
     }
 
-    /** Makes a node the leader of {@code default}. */
+    /** Makes a node the leader of all namespaces. */
     void elect(int node) {
-        eventually("cluster", "transfer-leader", "" + node);
+        written.keySet()
+                .forEach(
+                        namespace ->
+                                eventually(
+                                        "cluster",
+                                        "transfer-leader",
+                                        "" + node,
+                                        "--namespace",
+                                        namespace));
     }
 
     /** Writes at one node, which must forward unless it leads. */

@@ -1,6 +1,5 @@
 package io.quorate.it;
 
-import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.HostPort;
@@ -58,7 +57,7 @@ final class PortableCluster implements AutoCloseable {
 
     private final List<Node> nodes = new ArrayList<>();
 
-    /** Starts the nodes of a config, and waits until each of them is ready. */
+    /** Starts the nodes of a config, and waits until they take writes. */
     PortableCluster(Path file, String... sets) {
         Config config = new ConfigReader().read(file, Map.of(), List.of(sets));
         assertThat(config.mistakes()).isEmpty();
@@ -66,7 +65,7 @@ final class PortableCluster implements AutoCloseable {
             for (int id = 1; id <= 3; id++) {
                 nodes.add(Node.start(NodeConfigs.of(config, NodeId.of(id))));
             }
-            await("a healthy cluster", () -> run("kv", "put", "started", "yes").exit() == 0);
+            eventually("kv", "put", "started", "yes");
         } catch (RuntimeException | AssertionError e) {
             close();
             throw e;
@@ -100,19 +99,22 @@ final class PortableCluster implements AutoCloseable {
         }
     }
 
-    Quorate.Result run(Object... arguments) {
+    private String[] atNodes(Object... arguments) {
         String endpoints = nodes.stream().map(Node::clientAddress).collect(Collectors.joining(","));
-        return Quorate.runHere(
-                Stream.concat(
-                                Stream.of(arguments),
-                                Stream.of("--endpoints=" + endpoints, "--timeout=60"))
-                        .map(Object::toString)
-                        .toArray(String[]::new));
+        return Stream.concat(
+                        Stream.of(arguments), Stream.of("--endpoints=" + endpoints, "--timeout=60"))
+                .map(Object::toString)
+                .toArray(String[]::new);
+    }
+
+    /** Repeats a command until it succeeds. */
+    void eventually(Object... arguments) {
+        Quorate.eventually(atNodes(arguments));
     }
 
     /** The output of a command that must succeed. */
     String done(Object... arguments) {
-        Quorate.Result result = run(arguments);
+        Quorate.Result result = Quorate.runHere(atNodes(arguments));
         assertThat(result.exit())
                 .as("%s: %s%s", Arrays.toString(arguments), result.out(), result.err())
                 .isZero();

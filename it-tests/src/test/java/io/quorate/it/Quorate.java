@@ -1,6 +1,7 @@
 package io.quorate.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Main;
 import io.quorate.testing.Checkout;
@@ -55,6 +56,23 @@ final class Quorate {
         StringWriter err = new StringWriter();
         int exit = Main.run(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
         return new Result(exit, out.toString(), err.toString());
+    }
+
+    /** Repeats a command in this process until it succeeds, and returns its output. */
+    static String eventually(String... arguments) {
+        Result[] last = new Result[1];
+        try {
+            Polling.await(
+                    () -> {
+                        last[0] = runHere(arguments);
+                        // A diverged replica may rebuild itself, so a later attempt would hide it.
+                        assertThat(last[0].out).doesNotContain("STATES DIFFER");
+                        return last[0].exit == 0;
+                    });
+        } catch (AssertionError e) {
+            throw new AssertionError(List.of(arguments) + ": " + last[0], e);
+        }
+        return last[0].out;
     }
 
     static Result run(Path directory, String... arguments)

@@ -31,6 +31,10 @@ final class RecordedApplication {
             Member.voters("recorded:1", "recorded:2", "recorded:3");
     private static final List<String> ENGINES = List.of("raft", "paxos");
     private static final List<String> PARTS = List.of("in-snapshot", "in-log");
+
+    /**
+     * Keys last at most ten years. After that, {@link #check} must do without those of a record.
+     */
     private static final SubmitLimits LIMITS =
             SubmitLimits.DEFAULT
                     .withTimeout(Duration.ofMinutes(1))

@@ -76,7 +76,7 @@ final class RecordedLog {
                         load.runNewest();
                     }
                     node = cluster.node(1).config();
-                    cluster.done("cluster", "digest");
+                    cluster.eventually("cluster", "digest");
                 }
             }
             copy(node, log);

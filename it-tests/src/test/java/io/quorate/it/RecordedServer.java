@@ -48,17 +48,7 @@ final class RecordedServer {
                         config,
                         "backup.folder=" + folder.resolve("backups"),
                         "backup.recipients=" + identity.recipient())) {
-            await(
-                    "the reports of all members",
-                    () ->
-                            cluster.run(
-                                                    "namespace",
-                                                    "create",
-                                                    "shop",
-                                                    "--engine=paxos",
-                                                    "--quota=1GiB")
-                                            .exit()
-                                    == 0);
+            cluster.eventually("namespace", "create", "shop", "--engine=paxos", "--quota=1GiB");
             cluster.done("namespace", "create", "solo", "--replicas=1");
             for (String namespace : LOGINS.keySet()) {
                 cluster.done(
@@ -163,9 +153,7 @@ final class RecordedServer {
 
     /** Checks the keys and the user of a namespace, and that it takes writes. */
     static void check(PortableCluster cluster, String namespace) throws IOException {
-        await(
-                namespace + " to take writes",
-                () -> cluster.run("kv", "put", "new", "1", "--namespace", namespace).exit() == 0);
+        cluster.eventually("kv", "put", "new", "1", "--namespace", namespace);
         for (String part : PARTS) {
             assertThat(cluster.done("kv", "get", part, "--namespace", namespace))
                     .isEqualToIgnoringNewLines(namespace);

@@ -55,7 +55,7 @@ class ReleasedDataTest {
                 new PortableCluster(unpack(release, "server/quorate.toml"))) {
             for (String namespace : RecordedServer.namespaces()) {
                 RecordedServer.check(cluster, namespace);
-                cluster.done("cluster", "digest", "--namespace", namespace);
+                cluster.eventually("cluster", "digest", "--namespace", namespace);
             }
             assertThat(cluster.done("namespace", "describe", "shop", "--json"))
                     .contains("\"paxos\"", Long.toString(1L << 30));

@@ -54,12 +54,18 @@ class ReleasedSchemasIT {
                                 .filter(
                                         field ->
                                                 !present.contains(field)
-                                                        && !present.contains(
-                                                                new Field(
-                                                                        field.scope,
-                                                                        field.number,
-                                                                        ""))))
+                                                        && !isRemoved(field, present)))
                 .isEmpty();
+    }
+
+    /** Whether its number is reserved, and it has not come back with another. */
+    private static boolean isRemoved(Field field, Set<Field> present) {
+        return present.contains(new Field(field.scope, field.number, ""))
+                && present.stream()
+                        .noneMatch(
+                                other ->
+                                        other.scope.equals(field.scope)
+                                                && other.declaration.equals(field.declaration));
     }
 
     private static Set<Field> fieldsIn(Path checkout) throws IOException {

@@ -14,7 +14,6 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,10 +92,12 @@ class UpgradeIT {
         cluster.up(ofSingle);
     }
 
-    @Test
-    void aClusterOf030RefusesARollingUpgradeAndIsUpgradedAllAtOnce() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"raft, grpc", "paxos, thrift"})
+    void aClusterOf030RefusesARollingUpgradeAndIsUpgradedAllAtOnce(String engine, String transport)
+            throws Exception {
         Path old = Release.of("0.3.0").checkout();
-        try (MixedCluster cluster = new MixedCluster(directory, old, "raft", "grpc")) {
+        try (MixedCluster cluster = new MixedCluster(directory, old, engine, transport)) {
             cluster.up(old);
             cluster.writeAt(1);
             cluster.done(old, "cluster", "snapshot", "--timeout=60");
