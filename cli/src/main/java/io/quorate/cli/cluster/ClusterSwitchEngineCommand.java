@@ -59,7 +59,7 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
             split = ",",
             description =
                     "A member that is down, and so is left out of the check. It catches up when"
-                            + " it is started again; if it runs an older build, upgrade it before that.")
+                            + " it is started again.")
     private List<String> without = new ArrayList<>();
 
     @Option(

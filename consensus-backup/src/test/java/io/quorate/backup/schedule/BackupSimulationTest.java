@@ -11,10 +11,12 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded runs with crashes, elections, lagging replicas, a failing store, and racing uploads. */
+@Tag("slow")
 class BackupSimulationTest extends BackupRig {
     private static final int STEPS = 400;
 

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.springframework.context.ApplicationContext;
 
 /** The properties below {@code quorate.backup}, and what the Actuator shows of backups. */
 @Timeout(120)
+@Tag("slow")
 class BackupPropertiesTest {
     @TempDir Path folder;
 

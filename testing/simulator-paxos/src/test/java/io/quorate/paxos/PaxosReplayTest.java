@@ -7,9 +7,11 @@ import io.quorate.testkit.sim.SimRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same calls in the same order give the same effects, in every JVM. */
+@Tag("slow")
 class PaxosReplayTest {
 
     private static final long FIRST = 2_000;

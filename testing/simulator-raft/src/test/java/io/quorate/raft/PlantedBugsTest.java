@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.testing.mutant.KnownSeeds;
 import java.lang.reflect.Method;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulator finds mistakes that others have made. */
+@Tag("slow")
 class PlantedBugsTest {
 
     /** Some of the bugs need thousands of worlds: ask for more to find them. */

@@ -6,9 +6,11 @@ import io.quorate.testkit.sim.OtherJvm;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A seed is all that a world depends on, in every JVM. */
+@Tag("slow")
 class RaftReplayTest {
 
     private static final long FIRST = 100_000;

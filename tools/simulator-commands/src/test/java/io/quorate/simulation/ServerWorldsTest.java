@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server's own protocols on real engines, under the simulator's crashes and network faults. */
+@Tag("slow")
 class ServerWorldsTest {
     private static final int WORLDS = WorldRange.size("quorate.server.worlds", 6, 24);
 

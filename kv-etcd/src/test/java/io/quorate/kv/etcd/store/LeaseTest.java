@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The times of leases, and leases with very many keys. */
+@Tag("slow")
 class LeaseTest {
 
     private final VirtualNode node = new VirtualNode();

@@ -7,11 +7,13 @@ import io.quorate.kv.etcd.service.EtcdMethod;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tries every method of the table with every kind of user. A new method fails without its row. */
+@Tag("slow")
 class MethodRightsTest {
 
     private static final List<String> USERS =

@@ -10,9 +10,11 @@ import io.quorate.testkit.sim.SimulationFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the simulator with the toy protocol, and the toy protocol with the simulator. */
+@Tag("slow")
 class ToySimulationTest {
 
     /** A toy never needs a snapshot of another one, has no operator, and repairs nothing. */
