@@ -42,6 +42,11 @@ final class RocksWaitTest {
         }
     }
 
+    /** The common pool of Java 25 has one thread on two processors, and these tasks block. */
+    private static CompletableFuture<Void> inOwnThread(Runnable task) {
+        return CompletableFuture.runAsync(task, each -> new Thread(each).start());
+    }
+
     private boolean isStopped() {
         try {
             return db.getLongProperty("rocksdb.is-write-stopped") != 0;
@@ -68,9 +73,9 @@ final class RocksWaitTest {
 
     @Test
     void aWriteThatWaitsForSpaceDoesNotKeepTheStoreFromClosing() throws Exception {
-        CompletableFuture<Void> writer = CompletableFuture.runAsync(this::writeUntilThatFails);
+        CompletableFuture<Void> writer = inOwnThread(this::writeUntilThatFails);
         await(this::isStopped);
-        CompletableFuture<Void> closing = CompletableFuture.runAsync(store::close);
+        CompletableFuture<Void> closing = inOwnThread(store::close);
         await(() -> isClosed(store));
         db.continueBackgroundWork();
         closing.get(30, TimeUnit.SECONDS);
@@ -84,9 +89,9 @@ final class RocksWaitTest {
         store.database().space().setMaxAllowedSpaceUsage(1L << 50);
         store.database().space().setCompactionBufferSize(1L << 60);
         db.continueBackgroundWork();
-        CompletableFuture<Void> writer = CompletableFuture.runAsync(this::writeUntilThatFails);
+        CompletableFuture<Void> writer = inOwnThread(this::writeUntilThatFails);
         await(this::isStopped);
-        CompletableFuture.runAsync(store::close).get(30, TimeUnit.SECONDS);
+        inOwnThread(store::close).get(30, TimeUnit.SECONDS);
         assertThatThrownBy(() -> writer.get(30, TimeUnit.SECONDS))
                 .hasCause(new ConsensusError.Closed().asException());
     }
