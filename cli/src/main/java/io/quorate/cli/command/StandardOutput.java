@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Standard output that writes {@link ByteText} as its original bytes, and records write errors. */
 public final class StandardOutput extends PrintWriter {
 
-    private static final Path DEV_NULL = Path.of("/dev/null");
+    /** Any file that is not empty: Java 25 makes no system call to transfer an empty one. */
+    private static final Path SOME_FILE =
+            Path.of(System.getProperty("java.home"), "lib", "modules");
 
     /** The size of the buffer, and of the chunks in which long texts are written. */
     private static final int CHUNK_BYTES = 8 << 10;
@@ -48,10 +50,9 @@ public final class StandardOutput extends PrintWriter {
 
     /** False if the output is a pipe that has no reader. Only Linux can detect that. */
     public boolean hasReader() {
-        try (FileChannel nothing = FileChannel.open(DEV_NULL)) {
-            // This writes nothing, since /dev/null is empty, but still fails if the pipe has no
-            // reader.
-            nothing.transferTo(0, 1, target.file.getChannel());
+        try (FileChannel source = FileChannel.open(SOME_FILE)) {
+            // From the file's end, this writes nothing, but still fails if the pipe has no reader.
+            source.transferTo(source.size(), 1, target.file.getChannel());
             return true;
         } catch (IOException e) {
             return false;
