@@ -92,6 +92,7 @@ class NamespaceCommandsTest {
         assertThat(replicasAt(2)).hasSize(1);
 
         nodes.stop(2);
+        assertThat(done("namespace list --json")).contains("\"up\":false");
         done("cluster drain 2 --yes");
         done("namespace update shop --replicas 1");
         done("cluster remove 2");

@@ -255,6 +255,13 @@ public final class PeerDirectory {
         return usersRevision.get();
     }
 
+    /** Whether a node is this one, or a peer that is connected. */
+    public boolean isConnected(NodeId node) {
+        return node.equals(self)
+                || transport.links().stream()
+                        .anyMatch(link -> link.peer().equals(node) && link.connected());
+    }
+
     /** Whether at least one peer is connected. */
     public boolean isAnyConnected() {
         return transport.links().stream().anyMatch(PeerLink::connected);

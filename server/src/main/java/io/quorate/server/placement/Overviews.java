@@ -72,7 +72,8 @@ public final class Overviews {
         NamespaceNode.Builder node =
                 NamespaceNode.newBuilder()
                         .setNode(id.value())
-                        .setUp(reports.isUp(id))
+                        // The last report of a stopped node expires at another moment on each peer.
+                        .setUp(reports.isUp(id) && peers.isConnected(id))
                         .putAllAddresses(info.getFrontEnds().getAddressesMap())
                         .putAddresses(ClientProtocols.MAIN, peers.clientAddress(member))
                         .setPortOffset(NamespaceAddresses.offset(id, status.membership().members()))
