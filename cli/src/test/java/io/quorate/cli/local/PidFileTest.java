@@ -42,9 +42,10 @@ class PidFileTest {
 
     /** Returns when the process runs with its arguments. */
     private static Process startNode(Path config, Redirect output) throws IOException {
-        // Not the shell's last command, so that the shell stays, with its arguments.
+        // Not the shell's last command, so that the shell stays, with its arguments. The
+        // subshell keeps the redirection away from the output by which the process is known.
         List<String> command =
-                new ArrayList<>(List.of("sh", "-c", "echo >&2; read line; exit", "java"));
+                new ArrayList<>(List.of("sh", "-c", "(echo >&2); read line; exit", "java"));
         command.addAll(PidFile.arguments(config, NODE));
         Process process = new ProcessBuilder(command).redirectOutput(output).start();
         assertThat(process.getErrorStream().read()).isEqualTo('\n');

@@ -67,7 +67,6 @@ public final class ForwardingService implements KvService {
      */
     public ForwardingService(
             GroupParts group, MethodTable own, IntFunction<String> callersAddress) {
-
         this.group = group;
         this.own = own;
         this.ownBatches = group.batches().service(own.failures());

@@ -213,7 +213,6 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
      *     service's callers
      */
     public ForwardingService forwardingFor(MethodTable table, IntFunction<String> callersAddress) {
-
         addTo(table);
         NodeConfig config = node.config();
         // Injected faults hit a follower's writes too, so these must pass its handlers.

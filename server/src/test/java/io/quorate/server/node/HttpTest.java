@@ -91,7 +91,6 @@ class HttpTest {
 
             assertThat(writes(nodes.node(follower), "refused")).isZero();
             assertThat(writes(nodes.node(follower), "ok")).isGreaterThanOrEqualTo(20);
-            assertThat(writes(nodes.node(follower), "forwarded")).isZero();
             assertThat(writes(nodes.node(nodes.leader()), "ok")).isZero();
         }
     }

@@ -3,6 +3,7 @@ package io.quorate.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.wire.Role;
@@ -11,8 +12,13 @@ import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
+import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.v1.DryRun;
+import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.peer.PeerConnections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +79,47 @@ class RoutingTest {
             KvSecurity asANode = new KvSecurity(Optional.empty(), Optional.empty(), false, true);
             try (KvClient client = KvClient.create(follower.as(asANode))) {
                 assertRefusedAsNotLeading(client);
+            }
+        }
+    }
+
+    /** A follower of 0.4.0 forwards like this until it has its leader's first report. */
+    @Test
+    void clientPortOfTheLeaderServesTheWritesAndDryRunsOfANode() throws IOException {
+        KvToken token = KvToken.of(TokenText.make("n"));
+        Path users =
+                Files.writeString(
+                        directory.resolve("users"),
+                        UsersText.line(token.secret(), Role.NODE, Optional.empty()) + "\n");
+        Path tokenFile = Files.writeString(directory.resolve("node.token"), token.secret());
+        try (TestNodes nodes =
+                TestNodes.ledByFirst(
+                        directory,
+                        3,
+                        "server.users=" + users,
+                        "server.node_token_file=" + tokenFile)) {
+            KvConnection leader =
+                    PeerConnections.open(nodes.node(2).config(), nodes.address(1, "grpc"));
+            try {
+                WriteRequest.Builder put = WriteRequest.newBuilder();
+                put.getPutBuilder().setColumnFamily("default").setKey(ByteString.copyFromUtf8("k"));
+                WriteRequest dryRun =
+                        WriteRequest.newBuilder().setDryRun(DryRun.getDefaultInstance()).build();
+                long timeout = TestNodes.PATIENCE.toNanos();
+
+                assertThat(leader.call(KvMethod.WRITE, put.build(), timeout).join().getVersion())
+                        .isPositive();
+                assertThat(
+                                leader.call(KvMethod.WRITE, dryRun, timeout)
+                                        .join()
+                                        .getReply()
+                                        .toStringUtf8())
+                        .startsWith(
+                                "node 1 of the cluster '"
+                                        + nodes.node(1).config().cluster().name()
+                                        + "'\n");
+            } finally {
+                leader.close();
             }
         }
     }

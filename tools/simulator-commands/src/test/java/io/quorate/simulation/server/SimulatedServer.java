@@ -92,7 +92,6 @@ public final class SimulatedServer implements KvNode {
 
     SimulatedServer(
             SimHost host, ConsensusEngine engine, VersionedStore store, Condition condition) {
-
         this.host = host;
         this.random = host.random("threads");
         this.scheduler = new HostScheduler(host, condition.clockErrorMillis());
