@@ -67,10 +67,16 @@ record SavedToml(String text, TomlParseResult parsed) {
         }
     }
 
-    private static SavedToml of(String saved) {
+    private static SavedToml of(String saved) throws IOException {
         // Some editors end lines with only a carriage return, which TOML does not allow.
         String text = saved.contains("\n") ? saved : saved.replace('\r', '\n');
-        return new SavedToml(text, Toml.parse(withPlainSpaces(text)));
+        try {
+            return new SavedToml(text, Toml.parse(withPlainSpaces(text)));
+        } catch (AssertionError e) {
+            // With -ea, the parser can fail while it skips a mistake.
+            throw new IOException(
+                    "it is not valid TOML: look for a table's header without its ']'", e);
+        }
     }
 
     /** Replaces what was pasted between tokens; strings and comments stay as they are. */
