@@ -9,6 +9,7 @@ module io.quorate.transport.grpc {
     requires io.grpc.protobuf;
     requires io.grpc.services;
     requires io.grpc.util;
+    requires io.netty.buffer;
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport;

@@ -71,6 +71,13 @@ public record EngineEvent(
          */
         APPLY_STALLED,
         /** The state machine makes progress again after {@link #APPLY_STALLED}. */
-        APPLY_RESUMED
+        APPLY_RESUMED,
+        /**
+         * The configured election timeout has been too short for the round trip to a voter for
+         * seconds.
+         */
+        TIMEOUT_TOO_SHORT,
+        /** Ends a {@link #TIMEOUT_TOO_SHORT}. */
+        TIMEOUT_SUFFICIENT
     }
 }

@@ -25,6 +25,14 @@ public interface EnvelopeListener {
     }
 
     /**
+     * Reports that a peer's connections have closed, and that a new one could not be opened, as
+     * when its process has died. A transport that can tell calls it once for each outage, after the
+     * peer's last envelope. It is a hint: the peer may be alive behind a broken link. Must not
+     * block, and a listener that wraps another should pass it on.
+     */
+    default void onPeerDown(NodeId peer) {}
+
+    /**
      * Whether this listener always returns quickly: it never blocks, and never calls {@link
      * Transport#close} or {@link Transport#unlisten}. A transport may then call it on an I/O
      * thread, which saves a hand-off to another thread.
@@ -44,6 +52,11 @@ public interface EnvelopeListener {
             @Override
             public void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
                 listener.onEnvelope(channel, envelope, presented);
+            }
+
+            @Override
+            public void onPeerDown(NodeId peer) {
+                listener.onPeerDown(peer);
             }
 
             @Override

@@ -19,8 +19,8 @@ import java.util.Optional;
  * @param dropped the number of envelopes to or from the peer that were dropped
  * @param queued the number of envelopes waiting to be sent
  * @param connects the number of connections so far
- * @param roundTripNanos the round-trip time of a ping on the channel for messages, including the
- *     wait behind other messages, smoothed over about the last eight; 0 if unknown
+ * @param roundTripNanos the round-trip time of a ping on the channel for messages: the shortest of
+ *     the last three, so that only a lasting queue adds to it. Timeouts follow it; 0 if unknown
  * @param problem why it is not connected, if known
  * @param lostMillis how long ago the connection was lost; -1 while connected, and if there was no
  *     connection since the start

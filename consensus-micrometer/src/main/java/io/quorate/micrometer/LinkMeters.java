@@ -17,7 +17,7 @@ record LinkMeters(MeterFactory meters, NodeId peer, Supplier<List<PeerLink>> lin
                 level("connected", "1 if the link is up.", link -> link.connected() ? 1 : 0),
                 level(
                         "round.trip.seconds",
-                        "The round-trip time, smoothed.",
+                        "The round-trip time: the shortest of the last three pings.",
                         link -> link.roundTripNanos() / 1e9),
                 level("queued.envelopes", "Envelopes waiting to be sent.", PeerLink::queued),
                 count("sent.envelopes", "Envelopes sent.", PeerLink::sent),

@@ -81,11 +81,11 @@ public final class GrpcTransportProvider implements TransportProvider {
         settings.add(
                 Setting.size(
                         FLOW_WINDOW,
-                        1 << 20,
+                        16 << 20,
                         64 << 10,
                         64 << 20,
-                        "How many bytes a peer may send to this node in one round trip, for the log and for"
-                                + " snapshots each. Raise it for distant peers: 1 MiB carries 15 MB/s at 70 ms."));
+                        "The most bytes that a peer may send to this node in one round trip, for the log and for"
+                                + " snapshots each. Below that, TCP follows the link."));
         return List.copyOf(settings);
     }
 

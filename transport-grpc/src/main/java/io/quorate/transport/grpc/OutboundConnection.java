@@ -44,8 +44,8 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private static final long HTTP_KEEPALIVE_MIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * The number of keep-alive intervals between two pings that measure the round trip. With a ping
-     * in every interval, pings would make up a quarter of an idle node's messages.
+     * The number of keep-alive intervals between two pings, while the round trip is steady. With a
+     * ping in every interval, pings would make up a quarter of an idle node's messages.
      */
     private static final int INTERVALS_PER_PING = 4;
 
@@ -257,7 +257,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         if (silentIntervals > silentIntervalsMax) {
             owner.onLost(
                     this, "node " + link.peer() + " is silent although the connection is open");
-        } else if (++intervals % INTERVALS_PER_PING == 0) {
+        } else if (++intervals % INTERVALS_PER_PING == 0 || !link.isRoundTripSteady()) {
             sendPing();
         }
     }

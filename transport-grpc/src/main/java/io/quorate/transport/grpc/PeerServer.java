@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
  * The server that peers call: the peer service, health and reflection, with explicit limits on all
  * resources.
  *
- * <p>Before a handshake succeeds a caller can make this node hold one HTTP/2 flow window, one block
- * of headers, and the calls that {@link AnonymousCallLimit} allows. {@link UnknownCallers} limits
- * the number of such callers.
+ * <p>Before a handshake succeeds a caller can make this node hold 1 MiB, one block of headers, and
+ * the calls that {@link AnonymousCallLimit} allows. {@link UnknownCallers} limits the number of
+ * such callers, and what they send.
  */
 final class PeerServer {
 
@@ -95,6 +95,9 @@ final class PeerServer {
                         .maxInboundMetadataSize(Wire.METADATA_BYTES_MAX)
                         .maxConcurrentCallsPerConnection(CALLS_MAX)
                         .maxRstFramesPerWindow(RESETS_MAX, RESETS_SECONDS)
+
+                        // A fixed window that is rarely the limit leaves it to TCP to follow the
+                        // link. gRPC's own tuning takes many seconds to fill a long one.
                         .flowControlWindow(flowWindowBytes)
                         .handshakeTimeout(settings.connectTimeoutNanos(), TimeUnit.NANOSECONDS)
                         .maxConnectionIdle(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)

@@ -2,6 +2,7 @@ package io.quorate.transport.grpc;
 
 import io.grpc.Attributes;
 import io.grpc.Grpc;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -19,6 +20,12 @@ import java.util.Set;
  */
 final class UnknownCallers extends ChannelInboundHandlerAdapter {
 
+    /**
+     * What such a connection may send in all. The flow window, which suits peers, would let it fill
+     * far more memory.
+     */
+    static final int BYTES_MAX = 1 << 20;
+
     /** The connections without a completed handshake, oldest first. */
     private final Set<Channel> channels = new LinkedHashSet<>();
 
@@ -34,13 +41,34 @@ final class UnknownCallers extends ChannelInboundHandlerAdapter {
         if (channels.size() >= SocketNetwork.HANDSHAKING_MAX) {
             Channel oldest = channels.iterator().next();
             channels.remove(oldest);
-            // Bypasses gRPC's graceful close, which waits for the caller.
-            oldest.unsafe().close(oldest.voidPromise());
+            close(oldest);
         }
         Channel channel = (Channel) accepted;
         channels.add(channel);
+        channel.pipeline().addFirst(new ByteLimit());
         channel.closeFuture().addListener(closed -> channels.remove(channel));
         context.fireChannelRead(channel);
+    }
+
+    /** Counts what one connection receives, until a peer is admitted on it. */
+    private final class ByteLimit extends ChannelInboundHandlerAdapter {
+        private long bytes;
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object read) {
+            bytes += read instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
+            context.fireChannelRead(read);
+            if (!channels.contains(context.channel()) && context.channel().isOpen()) {
+                context.pipeline().remove(this);
+            } else if (bytes > BYTES_MAX) {
+                close(context.channel());
+            }
+        }
+    }
+
+    /** Bypasses gRPC's graceful close, which waits for the caller. */
+    private static void close(Channel channel) {
+        channel.unsafe().close(channel.voidPromise());
     }
 
     /**

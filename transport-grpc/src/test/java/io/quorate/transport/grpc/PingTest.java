@@ -37,12 +37,12 @@ class PingTest {
             long start = System.nanoTime();
             Transport one = rig.start(ONE, new TransportRig.Arrivals(), PATIENT);
             point(one, TWO, peer.address());
-            await("ten pings", () -> pings.get() >= 10);
+            await("sixteen pings", () -> pings.get() >= 16);
 
             long afterConnects = pings.get() - link(one, TWO).connects();
             long keepAlives =
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / KEEPALIVE_MILLIS + 1;
-            assertThat(4 * afterConnects).isLessThanOrEqualTo(keepAlives);
+            assertThat(2 * afterConnects).isLessThanOrEqualTo(keepAlives);
         }
     }
 

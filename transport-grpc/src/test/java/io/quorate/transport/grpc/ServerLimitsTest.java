@@ -329,6 +329,30 @@ class ServerLimitsTest {
         assertAlive();
     }
 
+    /** The flow window alone would let it send far more. */
+    @Test
+    void aCallerWithoutAHandshakeLosesItsConnectionAfterAMebibyte() {
+        try (TcpProxy proxy = TcpProxy.to(two.address())) {
+            HostPort through = HostPort.parse(proxy.address());
+            channel.shutdownNow();
+            channel =
+                    NettyChannelBuilder.forAddress(through.host(), through.port())
+                            .usePlaintext()
+                            .build();
+            HealthCheckRequest request =
+                    HealthCheckRequest.newBuilder().setService("x".repeat(1_000)).build();
+
+            while (health(request) == Status.Code.NOT_FOUND && proxy.accepted() == 1) {
+                assertThat(proxy.bytes(TcpProxy.Direction.TO_TARGET))
+                        .isLessThan(2L * UnknownCallers.BYTES_MAX);
+            }
+
+            assertThat(proxy.bytes(TcpProxy.Direction.TO_TARGET))
+                    .isGreaterThan(UnknownCallers.BYTES_MAX / 2);
+        }
+        assertAlive();
+    }
+
     private Status.Code health(HealthCheckRequest request) {
         try {
             HealthGrpc.newBlockingStub(channel).check(request);

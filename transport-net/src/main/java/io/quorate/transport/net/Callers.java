@@ -73,6 +73,10 @@ final class Callers {
         }
     }
 
+    synchronized boolean isConnected(NodeId node) {
+        return callers.containsKey(node);
+    }
+
     /** Closes the connections of a node that is no longer a peer. */
     void disconnect(NodeId node) {
         @Nullable Caller caller;

@@ -173,6 +173,18 @@ public final class Inbound {
     /** Unregisters a connection that {@link #enter} has registered. */
     public void leave(NodeId from) {
         callers.leave(from);
+        reportIfDown(from);
+    }
+
+    /**
+     * Tells the listeners of a peer that can no longer be reached, once it has no connection to
+     * this node either.
+     */
+    void reportIfDown(NodeId peer) {
+        Link link = links.apply(peer);
+        if (link != null && !callers.isConnected(peer) && link.takeOutage()) {
+            listeners.onPeerDown(peer);
+        }
     }
 
     /** Closes the connections of a node that is no longer a peer. */

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +35,8 @@ public final class Link {
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder dropped = new LongAdder();
     private final LongAdder connects = new LongAdder();
-    private final AtomicLong roundTripNanos = new AtomicLong();
+    private final RoundTrips roundTrips = new RoundTrips();
+    private final Runnable onUnreachable;
     private final @Nullable String configured;
     private volatile String listed;
     private volatile String address;
@@ -55,14 +55,22 @@ public final class Link {
      */
     private boolean moved;
 
+    /** Whether there was a connection since the last reported outage. */
+    private boolean wasUp;
+
+    /** Whether an attempt has failed since the last connection. */
+    private boolean isUnreachable;
+
     private volatile @Nullable Outbound messages;
     private volatile @Nullable Outbound bulk;
 
     /**
      * @param listed the peer's address in the membership
      * @param configured the peer's address in this node's config; null if it has none
+     * @param onUnreachable runs after each failed attempt to connect
      */
-    Link(NodeId peer, String listed, @Nullable String configured) {
+    Link(NodeId peer, String listed, @Nullable String configured, Runnable onUnreachable) {
+        this.onUnreachable = onUnreachable;
         this.peer = peer;
         this.listed = listed;
         this.configured = configured;
@@ -148,6 +156,11 @@ public final class Link {
     /** Records that a handshake with the peer has succeeded. */
     public void connected(Channel channel) {
         if (channel == Channel.MESSAGES) {
+            synchronized (this) {
+                wasUp = true;
+                isUnreachable = false;
+            }
+            roundTrips.restart();
             connects.increment();
             connected = true;
             problem = null;
@@ -187,6 +200,26 @@ public final class Link {
         }
     }
 
+    /** Records that an attempt to connect has failed. */
+    void attemptFailed(Channel channel) {
+        if (channel == Channel.MESSAGES) {
+            synchronized (this) {
+                isUnreachable = true;
+            }
+            onUnreachable.run();
+        }
+    }
+
+    /**
+     * Whether a connection was lost, and an attempt to open the next has failed. True once for each
+     * outage.
+     */
+    synchronized boolean takeOutage() {
+        boolean isNew = wasUp && isUnreachable;
+        wasUp &= !isNew;
+        return isNew;
+    }
+
     /** Records that this node has refused a connection from the peer. */
     void refusedCaller(String why) {
         if (!connected) {
@@ -218,9 +251,14 @@ public final class Link {
 
     /** Records the round-trip time of a ping on the channel for messages. */
     public void answered(long nanos) {
-        roundTripNanos.accumulateAndGet(
-                Math.max(1, nanos),
-                (smooth, sample) -> smooth == 0 ? sample : smooth + (sample - smooth) / 8);
+        roundTrips.add(nanos);
+    }
+
+    /**
+     * Whether the last pings agree, so that the next may wait longer than a keep-alive interval.
+     */
+    public boolean isRoundTripSteady() {
+        return roundTrips.isSteady();
     }
 
     void received(int envelopes, long payloadBytes) {
@@ -253,7 +291,7 @@ public final class Link {
                 dropped.sum(),
                 queued,
                 connects.sum(),
-                roundTripNanos.get(),
+                roundTrips.nanos(),
                 isConnected ? Optional.empty() : problem(),
                 isConnected || connects.sum() == 0
                         ? -1

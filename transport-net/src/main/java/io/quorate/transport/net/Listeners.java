@@ -3,6 +3,7 @@ package io.quorate.transport.net;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
+import io.quorate.api.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -96,6 +97,10 @@ final class Listeners {
         if (inside != null) {
             inside.leave();
         }
+    }
+
+    void onPeerDown(NodeId peer) {
+        groups.values().forEach(listening -> listening.onPeerDown(peer));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.quorate.transport.net;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
+import io.quorate.api.NodeId;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
@@ -53,6 +54,19 @@ final class Listening {
         } catch (RuntimeException e) {
             LOG.warn("node {} failed to process an envelope", envelope.to(), e);
             return false;
+        }
+    }
+
+    /** Passes on that a peer is down, unless the listener was removed. */
+    void onPeerDown(NodeId peer) {
+        if (enter()) {
+            try {
+                listener.onPeerDown(peer);
+            } catch (RuntimeException e) {
+                LOG.warn("a listener failed at the loss of node {}", peer, e);
+            } finally {
+                leave();
+            }
         }
     }
 

@@ -27,6 +27,10 @@ public final class OutboundState {
 
     private boolean isConnected;
     private long connectedNanos;
+
+    /** From when on the loss of a connection is followed by an attempt without delay. */
+    private long promptRetryNanos = System.nanoTime();
+
     private String loggedReason = "";
 
     /**
@@ -77,12 +81,8 @@ public final class OutboundState {
      * @return how long to wait before the next attempt, in nanoseconds
      */
     public long onFailed(String why) {
-        // A peer that accepts connections and drops them at once must not reset the back-off.
-        if (isConnected
-                && System.nanoTime() - connectedNanos > local.settings().reconnectMaxNanos()) {
-            backoff.reset();
-        }
-        long waitNanos = backoff.next();
+        boolean wasConnected = isConnected;
+        long waitNanos = wasConnected ? waitAfterLoss() : backoff.next();
         BiConsumer<String, Object[]> log = why.equals(loggedReason) ? LOG::debug : LOG::info;
         log.accept(
                 "node {} has no connection to node {} at {} for {}, retries in {} ms: {}",
@@ -96,7 +96,27 @@ public final class OutboundState {
                 });
         loggedReason = why;
         disconnect(why);
+        if (!wasConnected) {
+            link.attemptFailed(channel);
+        }
         return waitNanos;
+    }
+
+    /**
+     * The first attempt comes at once, since its failure shows that the peer is down. A peer that
+     * accepts connections and drops them still gets the back-off.
+     */
+    private long waitAfterLoss() {
+        long now = System.nanoTime();
+        long longest = local.settings().reconnectMaxNanos();
+        if (now - connectedNanos > longest) {
+            backoff.reset();
+        }
+        if (now - promptRetryNanos < 0) {
+            return backoff.next();
+        }
+        promptRetryNanos = now + longest;
+        return 0;
     }
 
     /**
