@@ -90,6 +90,55 @@ public sealed interface Input<M> {
     }
 
     /**
+     * The longest round trip to a voter has changed; it is 0 until the first such input. A core
+     * lengthens its timeouts by it, and must be safe with any value.
+     */
+    record RoundTrip<M>(int ticks) implements Input<M> {
+        @Override
+        public void dispatch(Handler<M> handler, Effects<M> effects) {
+            handler.onRoundTrip(ticks, effects);
+        }
+    }
+
+    /**
+     * A peer is running in this node's epoch, although its messages are late, as behind a large
+     * one. If this node leads, the peer is one of its members; otherwise the peer is the leader. It
+     * may postpone an election or a step-down, but confirms no read, lease or state. Only a core
+     * with {@link ProtocolCore#electionTicks} gets it.
+     */
+    record PeerAlive<M>(NodeId peer) implements Input<M> {
+        @Override
+        public void dispatch(Handler<M> handler, Effects<M> effects) {
+            handler.onPeerAlive(peer, effects);
+        }
+    }
+
+    /**
+     * The connections to the leader have closed, and cannot be reopened. A core should forget its
+     * leader, so that it supports another. This may be wrong, so it must keep its lease promise.
+     */
+    record LeaderDown<M>() implements Input<M> {
+        @Override
+        public void dispatch(Handler<M> handler, Effects<M> effects) {
+            handler.onLeaderDown(effects);
+        }
+    }
+
+    /**
+     * After {@link LeaderDown}, it is this node's turn to seek leadership without waiting for its
+     * timeout. A core that does so must first check, as with a pre-vote, that a quorum has lost the
+     * leader too.
+     *
+     * @param round how many turns it has had before
+     */
+    record Campaign<M>(int round) implements Input<M> {
+        @Override
+        public void dispatch(Handler<M> handler, Effects<M> effects) {
+            handler.onCampaign(round, effects);
+        }
+    }
+
+    /**
      * The result of {@link Effects#load}: consecutive records, at least one, but possibly fewer
      * than requested.
      */
@@ -184,6 +233,18 @@ public sealed interface Input<M> {
 
         /** Ignoring this input is safe, so a core need not handle it. */
         default void onApplyStalled(boolean isStalled, Effects<M> effects) {}
+
+        /** Ignoring this input is safe. */
+        default void onRoundTrip(int ticks, Effects<M> effects) {}
+
+        /** Ignoring this input is safe. */
+        default void onPeerAlive(NodeId peer, Effects<M> effects) {}
+
+        /** Ignoring this input is safe. */
+        default void onLeaderDown(Effects<M> effects) {}
+
+        /** Ignoring this input is safe. */
+        default void onCampaign(int round, Effects<M> effects) {}
 
         void onLoaded(long firstLsn, List<Bytes> records, Effects<M> effects);
 

@@ -36,6 +36,14 @@ public final class Priority {
         return drawnTicks * (2L * MAX - priority) / MAX;
     }
 
+    /**
+     * Whether a node uses its turn in this round after the loss of a leader. Lower priorities sit
+     * out up to two rounds.
+     */
+    public static boolean takesTurn(int round, int priority) {
+        return mayLead(priority) && round >= (MAX - priority + 49) / 50;
+    }
+
     /** The error for a transfer of leadership to a node that declines to lead. */
     public static ConsensusError neverLeads(NodeId node) {
         return new ConsensusError.Invalid(

@@ -6,6 +6,7 @@ import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.runtime.peer.PeerCalls;
 import java.nio.ByteBuffer;
@@ -41,7 +42,11 @@ public final class ForwardLink {
         /** A reading of the sender's wall clock, with a request for a reading of the receiver's. */
         CLOCK_REQUEST,
         /** The sender's wall clock. */
-        CLOCK
+        CLOCK,
+        /**
+         * Asks after a call whose outcome is late. It has no body, and release 0.4.0 ignores it.
+         */
+        PROBE
     }
 
     private static final List<Kind> KINDS = List.of(Kind.values());
@@ -55,12 +60,12 @@ public final class ForwardLink {
      * The sizes of envelopes.
      *
      * @param largeBytesMax that of the largest, which has a single item
-     * @param messageBytesMax larger ones take the channel for bulk data, where they delay no
+     * @param messageBytesMax larger items take the channel for bulk data, where they delay no
      *     message of the engine
      */
     public record Sizes(int largeBytesMax, int messageBytesMax) {}
 
-    private record Destination(NodeId peer, Kind kind) {}
+    private record Destination(NodeId peer, Kind kind, Channel channel) {}
 
     private final PeerCalls.Route route;
     private final Transport transport;
@@ -96,6 +101,14 @@ public final class ForwardLink {
     /** The size of the largest body that is sent. Larger ones are dropped. */
     public int bodyBytesMax() {
         return Math.max(smallBytesMax(), sizes.largeBytesMax) - ITEM_HEADER_BYTES;
+    }
+
+    /** The round trip to a peer; 0 if it is unknown. */
+    public long roundTripNanos(NodeId peer) {
+        return transport.links().stream()
+                .filter(link -> link.peer().equals(peer))
+                .mapToLong(PeerLink::roundTripNanos)
+                .sum();
     }
 
     /** Sets who gets the items that the transport has refused, with the node they were for. */
@@ -150,14 +163,27 @@ public final class ForwardLink {
                 && Integer.toUnsignedLong(in.getInt(in.position() + 2 * Long.BYTES)) <= left;
     }
 
+    /** Sends a run on the channel for its first body. */
     public void send(NodeId to, Kind kind, Run run) {
-        Destination destination = new Destination(to, kind);
+        send(channelOf(run.bodies().isEmpty() ? 0 : run.bodies().get(0).size()), to, kind, run);
+    }
+
+    /** Sends a run behind the earlier ones on a channel. */
+    void send(Channel channel, NodeId to, Kind kind, Run run) {
+        Destination destination = new Destination(to, kind, channel);
         synchronized (unsent) {
             unsent.computeIfAbsent(destination, unused -> new ArrayList<>()).add(run);
         }
         if (!Burst.atEnd(() -> flush(destination))) {
             flush(destination);
         }
+    }
+
+    /** The channel that an item with a body of this size takes. */
+    Channel channelOf(int bodyBytes) {
+        return ITEM_HEADER_BYTES + (long) bodyBytes > sizes.messageBytesMax
+                ? Channel.BULK
+                : Channel.MESSAGES;
     }
 
     private void flush(Destination destination) {
@@ -222,9 +248,7 @@ public final class ForwardLink {
                         destination.peer,
                         KINDS.indexOf(destination.kind),
                         payload);
-        if (!transport.send(
-                payload.size() > sizes.messageBytesMax ? Channel.BULK : Channel.MESSAGES,
-                envelope)) {
+        if (!transport.send(destination.channel, envelope)) {
             decode(payload).forEach(run -> ofUnsent.onRun(destination.peer, destination.kind, run));
         }
     }

@@ -1,6 +1,7 @@
 package io.quorate.runtime.forward;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
@@ -11,17 +12,20 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Calls over a {@link ForwardLink} for a group whose commands need not belong to a session, so that
  * the receiver cannot detect a second copy in its state. A call is sent once, and is not retried.
- * Thread-safe.
+ * While its answer is late, small probes ask after it, so that it fails soon if it or its answer
+ * was lost. Thread-safe.
  *
  * <p>Invariant: a handler runs at most once for a call, although the transport may duplicate it. A
  * call names the boot of its receiver, and that boot remembers which calls it has served.
@@ -38,6 +42,9 @@ public final class ForwardedCalls implements AutoCloseable {
 
     /** How far the number of a call may be above that of the oldest open one. */
     private static final int WINDOW = 1 << 20;
+
+    /** The wait for the first probe, beyond two round trips. It doubles with each probe. */
+    private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Serves calls on a thread of the transport, and must not block. */
     public interface Handler {
@@ -69,7 +76,28 @@ public final class ForwardedCalls implements AutoCloseable {
 
     private record Boot(NodeId node, long number) {}
 
-    private record Call(CompletableFuture<Bytes> answer, int bytes, long deadlineNanos) {}
+    private static final class Call {
+        final CompletableFuture<Bytes> answer = new CompletableFuture<>();
+        final int bytes;
+        final long sentNanos;
+        final long timeoutNanos;
+        final BooleanSupplier isObsolete;
+        int probes;
+
+        Call(int bytes, long sentNanos, long timeoutNanos, BooleanSupplier isObsolete) {
+            this.bytes = bytes;
+            this.sentNanos = sentNanos;
+            this.timeoutNanos = timeoutNanos;
+            this.isObsolete = isObsolete;
+        }
+    }
+
+    /** The state of a call at its receiver. */
+    private enum Served {
+        RUNNING,
+        ANSWERED,
+        ANSWERED_IN_BULK
+    }
 
     /** The calls over one connection. */
     private static final class Outgoing {
@@ -91,7 +119,7 @@ public final class ForwardedCalls implements AutoCloseable {
     private final Map<NodeId, Outgoing> outgoing = new TreeMap<>();
 
     /** The numbers of the calls that each boot of a peer has made here. Guarded by itself. */
-    private final Map<Boot, SequenceWindow<Boolean>> served = new HashMap<>();
+    private final Map<Boot, SequenceWindow<Served>> served = new HashMap<>();
 
     private long lastNumber;
     private long openBytes;
@@ -126,8 +154,17 @@ public final class ForwardedCalls implements AutoCloseable {
      *     a limit and was not sent
      */
     public CompletableFuture<Bytes> call(NodeId to, Bytes request, long timeoutNanos) {
+        return call(to, request, timeoutNanos, () -> false);
+    }
+
+    /**
+     * As {@link #call(NodeId, Bytes, long)}, but also stops waiting once {@code isObsolete}, which
+     * must not block.
+     */
+    public CompletableFuture<Bytes> call(
+            NodeId to, Bytes request, long timeoutNanos, BooleanSupplier isObsolete) {
         long now = host.nanoTime();
-        Call call = new Call(new CompletableFuture<>(), request.size(), now + timeoutNanos);
+        Call call = new Call(request.size(), now, timeoutNanos, isObsolete);
         List<Runnable> actions = new ArrayList<>(1);
         synchronized (this) {
             Outgoing peer = isClosed ? null : connected(to, now, actions);
@@ -141,7 +178,7 @@ public final class ForwardedCalls implements AutoCloseable {
             }
         }
         actions.forEach(Runnable::run);
-        return call.answer();
+        return call.answer;
     }
 
     /** The calls over the present connection. Fails those that a lost one has carried. */
@@ -164,11 +201,11 @@ public final class ForwardedCalls implements AutoCloseable {
     }
 
     private Optional<ConsensusError> problem(Outgoing peer, Call call) {
-        if (call.bytes() > bytesMax()) {
+        if (call.bytes > bytesMax()) {
             return Optional.of(
-                    new ConsensusError.TooLarge("a forwarded call", call.bytes(), bytesMax()));
+                    new ConsensusError.TooLarge("a forwarded call", call.bytes, bytesMax()));
         }
-        if (openBytes > 0 && openBytes + call.bytes() > openBytesMax) {
+        if (openBytes > 0 && openBytes + call.bytes > openBytesMax) {
             return Optional.of(
                     new ConsensusError.Overloaded("the size of forwarded calls", openBytesMax));
         }
@@ -187,7 +224,7 @@ public final class ForwardedCalls implements AutoCloseable {
         long ended = ended(peer);
         long number = ++lastNumber;
         peer.open.put(number, call);
-        openBytes += call.bytes();
+        openBytes += call.bytes;
         actions.add(() -> send(new Boot(peer.to, peer.connection.boot()), number, ended, request));
         if (!isPolling) {
             isPolling = true;
@@ -211,7 +248,8 @@ public final class ForwardedCalls implements AutoCloseable {
             for (NodeId node : List.copyOf(outgoing.keySet())) {
                 Outgoing peer = connected(node, now, actions);
                 if (peer != null) {
-                    peer.open.values().removeIf(call -> timeOut(call, now, actions));
+                    peer.open.values().removeIf(call -> giveUp(call, now, actions));
+                    probeLate(peer, now, actions);
                 }
             }
             isPolling = outgoing.values().stream().anyMatch(peer -> !peer.open.isEmpty());
@@ -222,25 +260,44 @@ public final class ForwardedCalls implements AutoCloseable {
         actions.forEach(Runnable::run);
     }
 
-    private boolean timeOut(Call call, long now, List<Runnable> actions) {
-        boolean isLate = now - call.deadlineNanos() >= 0;
-        if (isLate) {
-            openBytes -= call.bytes();
-            fail(call, new NoAnswer("timed out", true), actions);
+    private boolean giveUp(Call call, long now, List<Runnable> actions) {
+        boolean isLate = now - call.sentNanos >= call.timeoutNanos;
+        if (!isLate && !call.isObsolete.getAsBoolean()) {
+            return false;
         }
-        return isLate;
+        openBytes -= call.bytes;
+        fail(call, new NoAnswer(isLate ? "timed out" : "it no longer leads", true), actions);
+        return true;
+    }
+
+    private void probeLate(Outgoing peer, long now, List<Runnable> actions) {
+        long waitNanos = PROBE_NANOS + 2 * link.roundTripNanos(peer.to);
+        peer.open.forEach(
+                (number, call) -> {
+                    if (now - call.sentNanos >= waitNanos << call.probes) {
+                        call.probes++;
+                        Run probe = Run.of(host.boot(), number, Bytes.EMPTY);
+                        actions.add(
+                                () ->
+                                        link.send(
+                                                link.channelOf(HEADER_BYTES + call.bytes),
+                                                peer.to,
+                                                ForwardLink.Kind.PROBE,
+                                                probe));
+                    }
+                });
     }
 
     private void failAll(Outgoing peer, String reason, List<Runnable> actions) {
         for (Call call : peer.open.values()) {
-            openBytes -= call.bytes();
+            openBytes -= call.bytes;
             fail(call, new NoAnswer(reason, true), actions);
         }
         peer.open.clear();
     }
 
     private static void fail(Call call, RuntimeException why, List<Runnable> actions) {
-        actions.add(() -> call.answer().completeExceptionally(why));
+        actions.add(() -> call.answer.completeExceptionally(why));
     }
 
     private void onRun(NodeId from, ForwardLink.Kind kind, Run run) {
@@ -250,6 +307,8 @@ public final class ForwardedCalls implements AutoCloseable {
                 onCall(new Boot(from, run.session()), run.first() + i, body);
             } else if (kind == ForwardLink.Kind.OUTCOME && run.session() == host.boot()) {
                 take(from, run.first() + i).ifPresent(call -> complete(call, body));
+            } else if (kind == ForwardLink.Kind.PROBE) {
+                onProbe(new Boot(from, run.session()), run.first() + i);
             }
         }
     }
@@ -260,18 +319,43 @@ public final class ForwardedCalls implements AutoCloseable {
                 && body.getLong(0) == host.boot()
                 && isNew(from, number, body.getLong(Long.BYTES))) {
             handler.answer(body.slice(HEADER_BYTES, body.size()))
-                    .thenAccept(
-                            answer ->
-                                    link.send(
-                                            from.node(),
-                                            ForwardLink.Kind.OUTCOME,
-                                            Run.of(from.number(), number, answer)));
+                    .thenAccept(answer -> answer(from, number, answer));
+        }
+    }
+
+    private void answer(Boot to, long number, Bytes answer) {
+        link.send(to.node(), ForwardLink.Kind.OUTCOME, Run.of(to.number(), number, answer));
+        Served state =
+                link.channelOf(answer.size()) == Channel.BULK
+                        ? Served.ANSWERED_IN_BULK
+                        : Served.ANSWERED;
+        synchronized (served) {
+            SequenceWindow<Served> known = Objects.requireNonNull(served.get(to));
+            if (number > known.floor()) {
+                known.put(number, state);
+            }
+        }
+    }
+
+    /** Gives a call that is not running an empty answer, behind the real one if there was one. */
+    private void onProbe(Boot from, long number) {
+        Served state;
+        synchronized (served) {
+            SequenceWindow<Served> known = served.get(from);
+            state = known == null ? null : known.get(number);
+        }
+        if (state != Served.RUNNING) {
+            link.send(
+                    state == Served.ANSWERED_IN_BULK ? Channel.BULK : Channel.MESSAGES,
+                    from.node(),
+                    ForwardLink.Kind.OUTCOME,
+                    Run.of(from.number(), number, Bytes.EMPTY));
         }
     }
 
     private boolean isNew(Boot from, long number, long ended) {
         synchronized (served) {
-            SequenceWindow<Boolean> known =
+            SequenceWindow<Served> known =
                     served.computeIfAbsent(from, boot -> new SequenceWindow<>(ended));
             known.raiseFloor(ended, forgotten -> {});
             boolean isNew =
@@ -279,7 +363,7 @@ public final class ForwardedCalls implements AutoCloseable {
                             && number - known.floor() <= WINDOW
                             && known.get(number) == null;
             if (isNew) {
-                known.put(number, true);
+                known.put(number, Served.RUNNING);
             }
             return isNew;
         }
@@ -287,10 +371,10 @@ public final class ForwardedCalls implements AutoCloseable {
 
     private static void complete(Call call, Bytes answer) {
         if (answer.isEmpty()) {
-            call.answer()
-                    .completeExceptionally(new NoAnswer("its queue to this node is full", true));
+            call.answer.completeExceptionally(
+                    new NoAnswer("the call or its answer was lost", true));
         } else {
-            call.answer().complete(answer);
+            call.answer.complete(answer);
         }
     }
 
@@ -300,7 +384,7 @@ public final class ForwardedCalls implements AutoCloseable {
             long number = run.first() + i;
             if (kind == ForwardLink.Kind.COMMAND) {
                 NoAnswer unsent = new NoAnswer("the queue to its peer port takes nothing", false);
-                take(to, number).ifPresent(call -> call.answer().completeExceptionally(unsent));
+                take(to, number).ifPresent(call -> call.answer.completeExceptionally(unsent));
             } else if (!run.bodies().get(i).isEmpty()) {
                 link.send(to, kind, Run.of(run.session(), number, Bytes.EMPTY));
             }
@@ -310,7 +394,7 @@ public final class ForwardedCalls implements AutoCloseable {
     private synchronized Optional<Call> take(NodeId to, long number) {
         Optional<Call> call =
                 Optional.ofNullable(outgoing.get(to)).map(peer -> peer.open.remove(number));
-        openBytes -= call.isPresent() ? call.get().bytes() : 0;
+        openBytes -= call.isPresent() ? call.get().bytes : 0;
         return call;
     }
 

@@ -87,6 +87,11 @@ final class GenerationRouter implements EnvelopeListener {
         }
     }
 
+    @Override
+    public void onPeerDown(NodeId peer) {
+        listeners.values().forEach(route -> route.listener.onPeerDown(peer));
+    }
+
     /**
      * Whether the listeners of all generations never block. The result changes only while this
      * router is not registered with the transport.

@@ -138,6 +138,9 @@ public final class Group implements AutoCloseable {
         StallConcern stalls = new StallConcern();
         engine.addListener(stalls);
         addConcerns(stalls::concerns);
+        TimeoutConcern timeouts = new TimeoutConcern();
+        engine.addListener(timeouts);
+        addConcerns(timeouts::concerns);
     }
 
     private Digests newDigests(ReplicaSessions created, Duration interval) {

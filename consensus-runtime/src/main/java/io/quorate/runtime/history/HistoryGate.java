@@ -213,6 +213,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         }
 
         @Override
+        public void onPeerDown(NodeId peer) {
+            listener.onPeerDown(peer);
+        }
+
+        @Override
         public boolean isPrompt() {
             return listener.isPrompt();
         }

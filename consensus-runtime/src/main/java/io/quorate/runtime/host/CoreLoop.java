@@ -72,6 +72,9 @@ final class CoreLoop<M> implements Loop<M> {
     private final StatusBoard board;
     private final StallWatch<M> stalls;
     private final FastForward<M> fastForward;
+    private final RoundTrip<M> roundTrip;
+    private final LivenessProbes<M> probes;
+    private final FailOver<M> failOver;
     private final Sleep sleep;
     private final HostMessageRouter hostMessages;
 
@@ -111,6 +114,7 @@ final class CoreLoop<M> implements Loop<M> {
                         new ApplyPace(lanes, action -> putAndWork(action::run)),
                         position -> putAndWork(() -> appliedTo(position)),
                         why -> onLoop(() -> stopFor(why)));
+        boolean hasLeases = spec.capabilities().contains(Capability.LEASE_READ);
         this.requests =
                 new OpenRequests<>(
                         this,
@@ -118,12 +122,19 @@ final class CoreLoop<M> implements Loop<M> {
                         lanes,
                         counters,
                         context.limits().proposalTimeout(),
-                        spec.capabilities().contains(Capability.LEASE_READ));
+                        hasLeases);
         this.snapshots =
                 new Snapshots<>(
                         context, spec.codec(), lanes, core, effects, pipeline, outbox, this);
+        int electionTicks = core.electionTicks();
+        this.roundTrip = new RoundTrip<>(spec, context.transport(), this, effects, electionTicks);
+        this.probes = new LivenessProbes<>(core, this, outbox, electionTicks);
+        this.failOver =
+                new FailOver<>(
+                        context, core, this, spec.tick().toNanos(), hasLeases ? electionTicks : 0);
         this.board =
-                new StatusBoard(spec, context, lanes, core, pipeline, snapshots, owner.listener);
+                new StatusBoard(
+                        spec, context, lanes, core, pipeline, snapshots, probes, owner.listener);
         this.stalls =
                 new StallWatch<>(
                         context,
@@ -131,7 +142,7 @@ final class CoreLoop<M> implements Loop<M> {
                         new StallWatch.Parts<>(
                                 owner.state, pipeline, snapshots, this, effects, owner.handOver));
         this.quietTicksMin =
-                context.host().isPresent() ? core.electionTicks() / HOSTED_TIMERS_PER_ELECTION : 0;
+                context.host().isPresent() ? electionTicks / HOSTED_TIMERS_PER_ELECTION : 0;
         this.fastForward = new FastForward<>(core, effects, requests, this);
         this.sleep =
                 GroupSleep.of(
@@ -149,7 +160,7 @@ final class CoreLoop<M> implements Loop<M> {
                                 snapshots,
                                 stalls,
                                 owner.state));
-        this.hostMessages = new HostMessageRouter(handshake, snapshots, sleep);
+        this.hostMessages = new HostMessageRouter(handshake, snapshots, sleep, probes);
     }
 
     // ---- lifecycle ----
@@ -237,6 +248,10 @@ final class CoreLoop<M> implements Loop<M> {
 
     void runIfIdle(Runnable task) {
         onLoop(() -> pipeline.runIfIdle(task));
+    }
+
+    void onPeerDown(NodeId peer) {
+        onLoop(() -> failOver.onPeerDown(peer));
     }
 
     /** Whether an envelope counts; see {@link BootHandshake#isRecordedBoot}. */
@@ -366,6 +381,7 @@ final class CoreLoop<M> implements Loop<M> {
             core.checkInvariants();
             sleep.onEffects();
             flush();
+            probes.endBatch(board.core());
             sleep.endBatch();
             stalls.endBatch(sleep);
             ticks.sleep(Math.max(quietTicksMin, quietTicks()));
@@ -376,6 +392,11 @@ final class CoreLoop<M> implements Loop<M> {
     public void step(Input<M> input) {
         core.step(input, effects);
         core.checkInvariants();
+    }
+
+    @Override
+    public long roundTripNanos() {
+        return roundTrip.ticks() * ticks.intervalNanos();
     }
 
     private void synced(long lsn) {
@@ -407,9 +428,12 @@ final class CoreLoop<M> implements Loop<M> {
         snapshots.onTick(lanes.nanoTime());
         sleep.onTicks(due);
         stalls.onElapsed(due * ticks.intervalNanos());
+        roundTrip.onTicks(due, board.core());
+        probes.onTicks(due);
         for (long i = 0; i < due; i++) {
             requests.ticked();
             handshake.onTick(board.core().membership().members(), log.durableLsn());
+            failOver.onTick();
             step(new Input.Tick<>());
         }
         campaignIfRequested();
@@ -424,7 +448,10 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     private long quietTicks() {
-        return requests.isEmpty() ? Math.min(core.quietTicks(), handshake.quietTicks()) : 0;
+        return requests.isEmpty()
+                ? Math.min(
+                        core.quietTicks(), Math.min(handshake.quietTicks(), failOver.quietTicks()))
+                : 0;
     }
 
     /**

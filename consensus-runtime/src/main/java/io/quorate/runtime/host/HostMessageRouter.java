@@ -9,11 +9,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gives each of the {@link HostMessages} to the part of the host that handles its kind. */
-record HostMessageRouter(PeerGate handshake, Snapshots<?> snapshots, Sleep sleep) {
+record HostMessageRouter(
+        PeerGate handshake, Snapshots<?> snapshots, Sleep sleep, LivenessProbes<?> probes) {
     private static final Logger LOG = LoggerFactory.getLogger(HostMessageRouter.class);
 
     /** Handles a message on the loop lane, or logs that it is malformed. */
     void handle(Envelope envelope, @Nullable UUID presented) {
+        if (HostMessages.isLiveness(envelope)) {
+            probes.onMessage(envelope);
+            return;
+        }
         NodeId from = envelope.from();
         Runnable handler;
         try {

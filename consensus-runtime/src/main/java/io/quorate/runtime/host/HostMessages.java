@@ -1,6 +1,7 @@
 package io.quorate.runtime.host;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Envelope;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.host.KnownBoots.Boot;
 import io.quorate.runtime.support.Checksums;
@@ -13,8 +14,8 @@ import java.util.UUID;
  * The wire format of the messages between hosts: the envelope kinds, and the payloads of snapshot
  * transfers and of the {@link BootHandshake}. Numbers are big-endian.
  *
- * <p>The receiver of a snapshot requests one window of chunks at a time, so it controls the pace,
- * and requests lost chunks again.
+ * <p>The receiver of a snapshot requests its chunks, a window of them with each request. So it
+ * controls the pace, and requests lost chunks again.
  */
 final class HostMessages {
 
@@ -207,6 +208,26 @@ final class HostMessages {
             throw new IllegalArgumentException("a position has 8 bytes");
         }
         return bytes.asByteBuffer().getLong();
+    }
+
+    /**
+     * Whether an envelope is one of the {@link LivenessProbes}. A probe is a {@link #DECLINED}, and
+     * its answer a {@link #RECEIVED}, whose position is negative: release 0.4.0 ignores those, but
+     * logs an unknown kind.
+     */
+    static boolean isLiveness(Envelope envelope) {
+        return (envelope.kind() == DECLINED || envelope.kind() == RECEIVED)
+                && envelope.payload().size() == Long.BYTES
+                && envelope.payload().getLong(0) < 0;
+    }
+
+    static Bytes liveness(long epoch) {
+        return position(~epoch);
+    }
+
+    /** The epoch of the sender. */
+    static long readLiveness(Bytes bytes) {
+        return ~readPosition(bytes);
     }
 
     private static Bytes readSized(ByteBuffer in) {

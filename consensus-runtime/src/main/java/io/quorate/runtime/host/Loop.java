@@ -11,4 +11,7 @@ interface Loop<M> extends Supervisor {
 
     /** Passes an input to the core, and adds its effects to the current batch. Loop lane only. */
     void step(Input<M> input);
+
+    /** The longest round trip to a voter; see {@link RoundTrip}. Loop lane only. */
+    long roundTripNanos();
 }

@@ -25,6 +25,7 @@ import io.quorate.runtime.host.Counters.Count;
 import io.quorate.runtime.support.IdleStatus;
 import io.quorate.runtime.support.PromptListener;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -148,7 +149,11 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane {
             failAtStart(new ConsensusError.InvariantBroken(e.toString()));
             throw e;
         }
-        context.transport().listen(context.group(), (PromptListener) this::onEnvelope);
+        PromptListener listener = this::onEnvelope;
+        context.transport()
+                .listen(
+                        context.group(),
+                        listener.withPeerDown(Objects.requireNonNull(loop)::onPeerDown));
     }
 
     private void recover() {

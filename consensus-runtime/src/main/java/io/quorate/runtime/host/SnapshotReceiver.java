@@ -11,6 +11,7 @@ import io.quorate.api.support.Shortage;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.transfer.SnapshotFetcher;
 import io.quorate.runtime.transfer.TransferTimer;
+import io.quorate.runtime.transfer.TransferWindow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
@@ -20,10 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives a snapshot that the leader offers for catching up. It fetches the snapshot window by
- * window, writes and publishes it on the background lane, and restores the state machine from it on
- * the apply lane. While it waits for its own disk, it reports that to the sender, and neither side
- * times out.
+ * Receives a snapshot that the leader offers for catching up. It requests the bytes ahead of their
+ * arrival, within a {@link TransferWindow}, writes and publishes it on the background lane, and
+ * restores the state machine from it on the apply lane. While it waits for its own disk, it reports
+ * that to the sender, and neither side times out.
+ *
+ * <p>Bytes are requested again only if they are late, and something that was sent after them has
+ * arrived: a later chunk, or the offer, which the sender keeps repeating.
  */
 final class SnapshotReceiver {
 
@@ -43,6 +47,8 @@ final class SnapshotReceiver {
         /** Runs {@code action} on the loop lane. */
         void onLoop(Runnable action);
 
+        long roundTripNanos();
+
         /** Reports that the snapshot is stored and restored. Called on the loop lane. */
         void snapshotInstalled(NodeId from, SnapshotInfo snapshot);
 
@@ -59,8 +65,10 @@ final class SnapshotReceiver {
         private @Nullable Draft draft;
         private boolean open;
         private boolean complete;
-        private long expected;
-        private long windowEnd;
+        private TransferWindow window;
+
+        /** Whether a chunk beyond the next one has arrived since the last progress. */
+        private boolean hasGap;
 
         /** Whether fetching has paused until the disk has written more of the received bytes. */
         private boolean paused;
@@ -71,6 +79,7 @@ final class SnapshotReceiver {
             this.from = from;
             this.snapshot = snapshot;
             this.reportedNanos = nowNanos;
+            this.window = new TransferWindow(snapshot.size(), 0);
         }
     }
 
@@ -131,6 +140,9 @@ final class SnapshotReceiver {
         Incoming transfer = incoming;
         if (transfer != null) {
             boolean same = transfer.from.equals(from) && transfer.snapshot.equals(snapshot);
+            if (same && !awaitsDisk(transfer)) {
+                retryIfLate(transfer);
+            }
             if (same || transfer.complete) {
                 return;
             }
@@ -176,8 +188,7 @@ final class SnapshotReceiver {
                 opened.snapshot.size());
         opened.open = true;
         timer.onProgress(lanes.nanoTime());
-        opened.expected = have;
-        opened.windowEnd = have;
+        opened.window = new TransferWindow(opened.snapshot.size(), have);
         proceed(opened);
     }
 
@@ -186,21 +197,25 @@ final class SnapshotReceiver {
         if (transfer == null
                 || !transfer.open
                 || transfer.complete
-                || !transfer.from.equals(from)
-                || !chunk.continues(transfer.snapshot, transfer.expected)) {
+                || !transfer.from.equals(from)) {
             return;
         }
-        transfer.expected += chunk.bytes().size();
+        if (!chunk.continues(transfer.snapshot, transfer.window.received())) {
+            transfer.hasGap |=
+                    chunk.position() == transfer.snapshot.position()
+                            && chunk.offset() > transfer.window.received();
+            return;
+        }
+        transfer.hasGap = false;
+        transfer.window.onChunk(chunk.bytes().size(), lanes.nanoTime());
         timer.onProgress(lanes.nanoTime());
         unwrittenBytes.addAndGet(chunk.bytes().size());
         lanes.background(() -> write(transfer, chunk));
-        if (transfer.expected >= transfer.windowEnd) {
-            proceed(transfer);
-        }
+        proceed(transfer);
     }
 
     private void proceed(Incoming transfer) {
-        if (transfer.expected == transfer.snapshot.size()) {
+        if (transfer.window.received() == transfer.snapshot.size()) {
             transfer.complete = true;
             timer.onCompleted();
             lanes.background(() -> publish(transfer));
@@ -210,15 +225,25 @@ final class SnapshotReceiver {
     }
 
     private void fetch(Incoming transfer) {
-        transfer.paused = unwrittenBytes.get() > UNWRITTEN_BYTES_MAX;
-        if (transfer.paused) {
-            // onTick retries when the disk has caught up.
-            return;
+        // While the disk is behind, onTick tries again.
+        boolean isDiskBehind = unwrittenBytes.get() > UNWRITTEN_BYTES_MAX;
+        transfer.paused = isDiskBehind && transfer.window.isEmpty();
+        if (!isDiskBehind && transfer.window.hasRoom()) {
+            timer.onRequestSent(lanes.nanoTime());
         }
-        transfer.windowEnd =
-                Math.min(transfer.snapshot.size(), transfer.expected + SnapshotSender.WINDOW_BYTES);
-        timer.onRequestSent(lanes.nanoTime());
-        request(transfer, transfer.expected);
+        while (!isDiskBehind && transfer.window.hasRoom()) {
+            request(
+                    transfer,
+                    transfer.window.request(SnapshotSender.WINDOW_BYTES, lanes.nanoTime()));
+        }
+    }
+
+    private void retryIfLate(Incoming transfer) {
+        if (timer.isRetryDue(lanes.nanoTime() - host.roundTripNanos())) {
+            transfer.hasGap = false;
+            transfer.window.onLoss();
+            fetch(transfer);
+        }
     }
 
     private void request(Incoming transfer, long offset) {
@@ -398,8 +423,8 @@ final class SnapshotReceiver {
         } else if (timer.isTimedOut(now)) {
             timer.onTimedOut();
             abort(transfer, "its sender does not respond");
-        } else if (timer.isRetryDue(now)) {
-            fetch(transfer);
+        } else if (transfer.hasGap) {
+            retryIfLate(transfer);
         }
     }
 

@@ -291,6 +291,11 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     }
 
     @Override
+    public long roundTripNanos() {
+        return loop.roundTripNanos();
+    }
+
+    @Override
     public Bytes headerFor(long position) {
         Invariant.check(
                 position <= pipeline.decided(),

@@ -32,6 +32,7 @@ final class StatusBoard {
     private final ProtocolCore<?> core;
     private final ApplyPipeline pipeline;
     private final Snapshots<?> snapshots;
+    private final LivenessProbes<?> probes;
     private final Consumer<EngineEvent> listener;
 
     private long statusNanos;
@@ -53,7 +54,9 @@ final class StatusBoard {
             ProtocolCore<?> core,
             ApplyPipeline pipeline,
             Snapshots<?> snapshots,
+            LivenessProbes<?> probes,
             Consumer<EngineEvent> listener) {
+        this.probes = probes;
         this.spec = spec;
         this.context = context;
         this.clock = clock;
@@ -171,7 +174,7 @@ final class StatusBoard {
         long tickNanos = spec.tick().toNanos();
         List<EngineStatus.Peer> converted = new ArrayList<>(peers.size());
         for (EngineStatus.Peer peer : peers) {
-            long ticks = peer.sinceContactMillis();
+            long ticks = probes.silentTicks(peer);
             long millis = ticks < 0 ? -1 : ticks * tickNanos / NANOS_PER_MILLI;
             converted.add(new EngineStatus.Peer(peer.id(), peer.matched(), millis));
         }

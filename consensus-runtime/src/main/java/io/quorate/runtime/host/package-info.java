@@ -19,6 +19,8 @@
  *   <li>Snapshots: {@code SnapshotSchedule} decides by the bytes of the log when {@code
  *       SnapshotTaker} takes one, and {@code SnapshotRetry} repeats a failed one. {@code
  *       SnapshotSender} sends it to the {@code SnapshotReceiver} of a lagging peer.
+ *   <li>Links: {@code RoundTrip} adapts the timeouts, {@code LivenessProbes} keeps large messages
+ *       from hiding a peer, and {@code FailOver} replaces a leader whose connections have closed.
  *   <li>Detecting a wiped or restored disk: {@code BootHandshake}, {@link NodeHandshake}, {@code
  *       KnownBoots}.
  *   <li>On a node with many groups: {@link GroupHost} provides the shared services, {@link

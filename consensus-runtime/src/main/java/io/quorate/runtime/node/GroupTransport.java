@@ -91,6 +91,14 @@ final class GroupTransport implements Transport {
         }
     }
 
+    /** See {@link EnvelopeListener#onPeerDown}. */
+    void onPeerDown(NodeId peer) {
+        EnvelopeListener listener = engine;
+        if (listener != null) {
+            listener.onPeerDown(peer);
+        }
+    }
+
     private int innerNumber(int outer) {
         return switch (outer) {
             case ReservedGroups.HOSTED_SUBMIT -> ReservedGroups.SUBMIT;

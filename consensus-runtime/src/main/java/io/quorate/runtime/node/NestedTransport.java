@@ -8,6 +8,7 @@ import io.quorate.api.EnvelopeListener;
 import io.quorate.api.HistoryStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
@@ -47,20 +48,39 @@ final class NestedTransport implements ReplicaRuntime.Gate {
 
     @Override
     public void listen(int group, EnvelopeListener listener) {
-        EnvelopeListener unwrapping =
-                (channel, envelope) -> {
-                    Bytes payload = envelope.payload();
-                    if (isRunning && payload.size() >= TOKEN_BYTES) {
-                        listener.onEnvelope(
-                                channel,
-                                copy(envelope, group, payload.slice(TOKEN_BYTES, payload.size())),
-                                new UUID(payload.getLong(0), payload.getLong(Long.BYTES)));
-                    }
-                };
-        outer.listen(
-                ReservedGroups.NESTED + group,
-                listener.isPrompt() ? EnvelopeListener.prompt(unwrapping) : unwrapping);
+        outer.listen(ReservedGroups.NESTED + group, new Unwrapping(group, listener));
         listening.add(group);
+    }
+
+    private final class Unwrapping implements EnvelopeListener {
+        private final int group;
+        private final EnvelopeListener listener;
+
+        Unwrapping(int group, EnvelopeListener listener) {
+            this.group = group;
+            this.listener = listener;
+        }
+
+        @Override
+        public void onEnvelope(Channel channel, Envelope envelope) {
+            Bytes payload = envelope.payload();
+            if (isRunning && payload.size() >= TOKEN_BYTES) {
+                listener.onEnvelope(
+                        channel,
+                        copy(envelope, group, payload.slice(TOKEN_BYTES, payload.size())),
+                        new UUID(payload.getLong(0), payload.getLong(Long.BYTES)));
+            }
+        }
+
+        @Override
+        public void onPeerDown(NodeId peer) {
+            listener.onPeerDown(peer);
+        }
+
+        @Override
+        public boolean isPrompt() {
+            return listener.isPrompt();
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.runtime.host.NodeHandshake;
 import io.quorate.runtime.support.OpenResults;
@@ -128,7 +129,25 @@ final class NodeLoop {
                         listener.onEnvelope(channel, envelope, presented);
                     }
                 };
-        node.transport().listen(reserved, checked);
+        node.transport()
+                .listen(
+                        reserved,
+                        reserved == ReservedGroups.HOSTED_NODES
+                                ? checked.withPeerDown(peer -> onLoop(() -> onPeerDown(peer)))
+                                : checked);
+    }
+
+    /**
+     * Lets the groups that the peer has led elect: those that are awake now, the others as they are
+     * woken.
+     */
+    private void onPeerDown(NodeId id) {
+        PeerNode peer = node.peers().get(id);
+        long now = node.control().nanoTime();
+        if (peer != null && peer.onDown(now)) {
+            wakes.onPeersChanged(now);
+        }
+        groups.values().forEach(group -> group.transport().onPeerDown(id));
     }
 
     private void onLoop(Runnable task) {
@@ -233,12 +252,16 @@ final class NodeLoop {
 
     private void greetPeers(long now) {
         List<PeerNode> peers = node.peers().all();
+        // Heartbeats take the channels in turn, so that large messages on one do not hide this
+        // node.
+        Channel channel = ticks % 2 == 0 ? Channel.MESSAGES : Channel.BULK;
         handshake.onTick(peers.stream().map(PeerNode::id).toList(), node.storage().batches());
         for (PeerNode peer : peers) {
             if (peer.onTick(handshake.isKnownTo(peer.id()), now)) {
                 wakes.onPeersChanged(now);
             }
             node.send(
+                    channel,
                     peer.id(),
                     new NodeMessage.Heartbeat(
                             boot, balancer.leading(), balancer.lagging(), peer.takeReleased()));

@@ -79,6 +79,12 @@ final class PeerNode {
         return isAlive != wasAlive;
     }
 
+    /** Counts the peer as down until its next message, and returns whether it was up. */
+    boolean onDown(long nowNanos) {
+        silentTicks.set(SILENT_TICKS);
+        return onTick(knowsThisBoot, nowNanos);
+    }
+
     boolean isAlive() {
         return isAlive;
     }

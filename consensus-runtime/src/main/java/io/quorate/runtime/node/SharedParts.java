@@ -53,8 +53,12 @@ record SharedParts(
     }
 
     void send(NodeId to, NodeMessage message) {
+        send(Channel.MESSAGES, to, message);
+    }
+
+    void send(Channel channel, NodeId to, NodeMessage message) {
         transport.send(
-                Channel.MESSAGES,
+                channel,
                 new Envelope(
                         plan.cluster(),
                         ReservedGroups.HOSTED_NODES,

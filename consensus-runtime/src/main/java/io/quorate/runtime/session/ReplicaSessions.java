@@ -215,6 +215,9 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                     outcomes ->
                                             link.send(from, ForwardLink.Kind.OUTCOME, outcomes));
             case OUTCOME -> running().submitter.onOutcomes(run);
+            case PROBE -> {
+                // Only forwarded calls have this kind; submit probes with a command.
+            }
             case CLOCK_REQUEST, CLOCK -> {
                 boolean isRequest = kind == ForwardLink.Kind.CLOCK_REQUEST;
                 for (Bytes reading : run.bodies()) {

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  * The retry schedule of a request. Requests that were sent together share one instance.
  *
  * @param target the node that got the last attempt; null before the first
- * @param awaitsEngine whether the last attempt went to the local engine, which always answers, so
- *     that the attempt needs no timeout
+ * @param isAwaited whether the last attempt has no outcome yet
+ * @param dueNanos when that outcome is late; after a refusal, when the next attempt is due
  */
-record RetryTimer(@Nullable NodeId target, boolean awaitsEngine, long dueNanos, int attempts) {
+record RetryTimer(@Nullable NodeId target, boolean isAwaited, long dueNanos, int attempts) {
 
     static final RetryTimer UNSENT = new RetryTimer(null, false, 0, 0);
 
@@ -22,13 +22,18 @@ record RetryTimer(@Nullable NodeId target, boolean awaitsEngine, long dueNanos, 
 
     /** Whether the next attempt is due. After a change of leader, it is due at once. */
     boolean isDue(NodeId leader, long nowNanos) {
-        return !leader.equals(target) || (!awaitsEngine && nowNanos - dueNanos >= 0);
+        return !leader.equals(target) || (!isAwaited && nowNanos - dueNanos >= 0);
     }
 
-    RetryTimer sent(NodeId to, boolean isLocal, long nowNanos) {
+    /** Whether the leader's outcome for the last attempt was late at this time. */
+    boolean wasLate(NodeId leader, long atNanos) {
+        return isAwaited && leader.equals(target) && atNanos - dueNanos >= 0;
+    }
+
+    RetryTimer sent(NodeId to, long nowNanos) {
         int next = to.equals(target) ? attempts + 1 : 0;
         long wait = AFTER_SILENCE_NANOS << Math.min(next, SILENCE_DOUBLINGS_MAX);
-        return new RetryTimer(to, isLocal, nowNanos + wait, next);
+        return new RetryTimer(to, true, nowNanos + wait, next);
     }
 
     RetryTimer refused(long nowNanos) {

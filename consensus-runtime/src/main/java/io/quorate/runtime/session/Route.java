@@ -80,6 +80,16 @@ final class Route {
     }
 
     /**
+     * Whether the outcome of a request is late enough to ask after it. The local engine always
+     * answers.
+     */
+    boolean isLate(RetryTimer retry, View now) {
+        return !isLocal(now.leader)
+                && retry.wasLate(now.leader, now.atNanos)
+                && retry.wasLate(now.leader, now.atNanos - 2 * link.roundTripNanos(now.leader));
+    }
+
+    /**
      * Sends commands to {@code leader}. If that is this node, {@code callback} gets their outcomes;
      * otherwise the outcomes arrive later, in a message over the {@link ForwardLink}.
      */

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends submitted commands to the leader within one session, and retries each until it has a result
- * or times out, or its caller gives up. Commands wait in a queue while there is no session, or its
- * window is full.
+ * or times out, or its caller gives up. A command is sent again after a refusal, to a new leader,
+ * or if an {@link OutcomeProbe} shows its loss. Commands wait in a queue while there is no session,
+ * or its window is full.
  *
  * <p>Commands are sent and completed in {@link Run}s, which share the cost of the clock, the locks
  * and the engine's bookkeeping. A run contains the commands of one {@link Burst}, or those that
@@ -54,6 +55,7 @@ final class Submitter {
     private static final long NO_SESSION = 0;
 
     private final Route route;
+    private final OutcomeProbe probe;
     private final Lanes lanes;
     private final EngineLimits limits;
     private final MemoryBudget.Share memory;
@@ -108,6 +110,7 @@ final class Submitter {
             MemoryBudget.Share memory) {
         this.memory = memory;
         this.route = route;
+        this.probe = new OutcomeProbe(route);
         this.lanes = lanes;
         this.limits = limits;
         this.timeout = timeout;
@@ -240,7 +243,7 @@ final class Submitter {
     }
 
     private void requestSession(Route.View view, List<Runnable> actions) {
-        if (openRetry.isDue(view.leader(), view.atNanos())) {
+        if (openRetry.isDue(view.leader(), view.atNanos()) || route.isLate(openRetry, view)) {
             openRetry = afterSending(openRetry, view);
             SessionCommand open =
                     new SessionCommand.Open(
@@ -252,7 +255,7 @@ final class Submitter {
     }
 
     private RetryTimer afterSending(RetryTimer retry, Route.View view) {
-        return retry.sent(view.leader(), route.isLocal(view.leader()), view.atNanos());
+        return retry.sent(view.leader(), view.atNanos());
     }
 
     /**
@@ -272,6 +275,8 @@ final class Submitter {
             ClientSession open = session;
             if (open != null && open.id() == outcomes.session()) {
                 onCallOutcomes(open, outcomes, view, actions);
+            } else if (open != null && outcomes.session() == OutcomeProbe.SESSION) {
+                probe.onOutcome(outcomes).ifPresent(sent -> retryLost(open, sent, view));
             } else if (open == null
                     && outcomes.session() == NO_SESSION
                     && outcomes.first() == openRequest) {
@@ -280,6 +285,16 @@ final class Submitter {
             sendQueued(view, actions);
         }
         actions.forEach(Runnable::run);
+    }
+
+    /** Schedules the commands that were late when a probe was sent, and that it has overtaken. */
+    private static void retryLost(ClientSession open, long probedNanos, Route.View view) {
+        open.forEach(
+                submission -> {
+                    if (submission.retry().wasLate(view.leader(), probedNanos)) {
+                        submission.setRetry(submission.retry().refused(view.atNanos()));
+                    }
+                });
     }
 
     private void onOpenOutcome(Outcome outcome, Route.View view) {
@@ -410,6 +425,7 @@ final class Submitter {
 
     private void retryInFlight(ClientSession open, Route.View view, List<Runnable> actions) {
         CallBatch batch = null;
+        RetryTimer late = null;
         for (long sequence = open.acknowledged() + 1; sequence <= open.last(); sequence++) {
             Submission submission = open.get(sequence);
             if (submission == null) {
@@ -423,7 +439,18 @@ final class Submitter {
                 if (batch == null || !batch.tryAdd(sequence, submission)) {
                     batch = send(new CallBatch(view, open, sequence, submission), view, actions);
                 }
+            } else if (late == null && submission.retry().wasLate(view.leader(), view.atNanos())) {
+                late = submission.retry();
             }
+        }
+        if (late != null) {
+            probe.next(late, view)
+                    .ifPresent(
+                            run ->
+                                    actions.add(
+                                            () ->
+                                                    route.send(
+                                                            view.leader(), run, this::onOutcomes)));
         }
     }
 

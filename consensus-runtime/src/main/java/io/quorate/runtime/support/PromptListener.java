@@ -3,7 +3,9 @@ package io.quorate.runtime.support;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
+import io.quorate.api.NodeId;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A prompt listener that also wants to know what the sender presented in its handshake. */
@@ -21,5 +23,20 @@ public interface PromptListener extends EnvelopeListener {
     @Override
     default boolean isPrompt() {
         return true;
+    }
+
+    /** This listener, with an action for {@link #onPeerDown}. */
+    default PromptListener withPeerDown(Consumer<NodeId> action) {
+        return new PromptListener() {
+            @Override
+            public void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
+                PromptListener.this.onEnvelope(channel, envelope, presented);
+            }
+
+            @Override
+            public void onPeerDown(NodeId peer) {
+                action.accept(peer);
+            }
+        };
     }
 }

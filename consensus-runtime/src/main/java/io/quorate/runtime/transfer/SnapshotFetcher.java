@@ -7,12 +7,16 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches one snapshot from a peer's {@link SnapshotSource}, one chunk at a time, and publishes it
- * in the local store. An aborted transfer resumes where it stopped, even after a restart.
+ * Fetches one snapshot from a peer's {@link SnapshotSource}, within a {@link TransferWindow}, and
+ * publishes it in the local store. While chunks are late, it sends probes: requests for the bytes
+ * behind the last. Only the answer to one, or a gap, has chunks requested again. An aborted
+ * transfer resumes where it stopped, even after a restart.
  *
  * <p>Not thread-safe. Its methods block on the disk. After an {@link IOException}, call {@link
  * #close}.
@@ -32,7 +36,20 @@ public final class SnapshotFetcher {
     private final TransferTimer timer;
     private final Requester requester;
     private final SnapshotStore.Draft draft;
-    private boolean isRequestInFlight;
+    private final TransferWindow window;
+
+    /** The size of the peer's chunks, as far as it is known. */
+    private int chunkBytes = 1;
+
+    /**
+     * The sizes of the chunks that were stored since the last {@link #poll}, which knows the time.
+     */
+    private final List<Integer> arrived = new ArrayList<>();
+
+    private boolean isProbing;
+
+    /** Whether something has arrived that the peer has sent after the next chunk. */
+    private boolean hasGap;
 
     /**
      * Starts or resumes a transfer. The first {@link #poll} sends the first request.
@@ -53,6 +70,7 @@ public final class SnapshotFetcher {
         this.timer = timer;
         this.requester = requester;
         this.draft = store.receive(snapshot);
+        this.window = new TransferWindow(snapshot.size(), draft.size());
         check(
                 draft.size() <= snapshot.size(),
                 "a transfer resumes after byte %d of a snapshot of %d bytes",
@@ -71,7 +89,11 @@ public final class SnapshotFetcher {
      * @throws IOException if the chunk cannot be written, or the peer no longer has the snapshot
      */
     public void onChunk(NodeId from, SnapshotChunk chunk) throws IOException {
-        if (!from.equals(peer) || !chunk.continues(snapshot, draft.size())) {
+        if (!from.equals(peer) || chunk.position() != snapshot.position()) {
+            return;
+        }
+        if (!chunk.continues(snapshot, draft.size())) {
+            hasGap |= chunk.offset() == snapshot.size() ? isProbing : chunk.offset() > draft.size();
             return;
         }
         if (chunk.bytes().isEmpty()) {
@@ -84,12 +106,14 @@ public final class SnapshotFetcher {
                 "a chunk that ends at byte %d was written, but the snapshot has %d bytes",
                 end,
                 draft.size());
-        isRequestInFlight = false;
+        chunkBytes = chunk.bytes().size();
+        arrived.add(chunkBytes);
+        isProbing = false;
+        hasGap = false;
     }
 
     /**
-     * Publishes the snapshot if it is complete. Otherwise requests the next chunk, or retries that
-     * request when the retry is due.
+     * Publishes the snapshot if it is complete. Otherwise sends the requests that are due.
      *
      * @return true if the snapshot was published, which ends the transfer
      * @throws IOException if the transfer has timed out, or the snapshot has a wrong checksum or
@@ -100,20 +124,32 @@ public final class SnapshotFetcher {
             publish();
             return true;
         }
-        if (!isRequestInFlight) {
-            // No request is outstanding, so any delay came from this node's own disk. Restart the
-            // timeout, which is meant for the peer.
+        boolean hasProgressed = window.isEmpty() || !arrived.isEmpty();
+        arrived.forEach(bytes -> window.onChunk(bytes, nowNanos));
+        arrived.clear();
+        if (hasProgressed) {
             timer.onProgress(nowNanos);
         } else if (timer.isTimedOut(nowNanos)) {
             timer.onTimedOut();
             throw new IOException("its sender does not respond");
+        } else if (timer.isRetryDue(nowNanos)) {
+            onLate(nowNanos);
         }
-        if (!isRequestInFlight || timer.isRetryDue(nowNanos)) {
-            isRequestInFlight = true;
-            timer.onRequestSent(nowNanos);
-            requester.request(snapshot.position(), draft.size());
+        while (window.hasRoom()) {
+            requester.request(snapshot.position(), window.request(chunkBytes, nowNanos));
         }
         return false;
+    }
+
+    private void onLate(long nowNanos) {
+        timer.onRequestSent(nowNanos);
+        isProbing = !hasGap;
+        hasGap = false;
+        if (isProbing) {
+            requester.request(snapshot.position(), snapshot.size());
+        } else {
+            window.onLoss();
+        }
     }
 
     private void publish() throws IOException {

@@ -93,6 +93,7 @@ public final class SnapshotSource {
             NodeId peer, int log, SnapshotStore store, ChunkRequest request, long nowNanos) {
         try {
             Reader reader = readers.get(peer);
+
             if (reader == null || !reader.canServe(log, request)) {
                 reader = open(peer, log, store, request);
             }
@@ -114,12 +115,15 @@ public final class SnapshotSource {
 
     /**
      * Opens the requested snapshot at the requested offset, or returns null if it is not the
-     * current one.
+     * current one or has no byte there, as for a probe.
      */
     private @Nullable Reader open(NodeId peer, int log, SnapshotStore store, ChunkRequest request)
             throws IOException {
         SnapshotInfo snapshot = offer(store, request.position()).orElse(null);
-        if (snapshot == null || snapshot.position() != request.position() || request.offset() < 0) {
+        if (snapshot == null
+                || snapshot.position() != request.position()
+                || request.offset() < 0
+                || request.offset() >= snapshot.size()) {
             return null;
         }
         close(peer);

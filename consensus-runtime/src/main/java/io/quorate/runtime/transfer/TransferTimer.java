@@ -1,10 +1,10 @@
 package io.quorate.runtime.transfer;
 
 /**
- * Decides when a transfer resends its request, and when it times out. Both delays restart whenever
- * the transfer makes progress, so a slow transfer of any size can finish. Both also back off
- * exponentially, so that retries do not flood a slow link, and a later attempt waits long enough
- * for a slow peer.
+ * Decides when the bytes of a transfer are late, and when it times out. Both delays restart
+ * whenever the transfer makes progress, so a slow transfer of any size can finish. Both also back
+ * off exponentially, so that retries do not flood a slow link, and a later attempt waits long
+ * enough for a slow peer.
  */
 public final class TransferTimer {
 

@@ -21,8 +21,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ForwardedCallsTest {
     private static final NodeId FOLLOWER = NodeId.of(1);
@@ -37,6 +40,7 @@ class ForwardedCallsTest {
     private final List<Runnable> polls = new ArrayList<>();
     private final List<String> handled = new ArrayList<>();
     private Predicate<Envelope> isRefused = envelope -> false;
+    private CompletableFuture<Void> served = CompletableFuture.completedFuture(null);
     private long connection;
     private long nanos;
     private long lastBoot;
@@ -73,7 +77,7 @@ class ForwardedCallsTest {
                         OPEN_BYTES_MAX,
                         request -> {
                             handled.add(request.toUtf8());
-                            return CompletableFuture.completedStage(request);
+                            return served.thenApply(now -> request);
                         });
         calls.start();
         return calls;
@@ -237,6 +241,67 @@ class ForwardedCallsTest {
         CompletableFuture<Bytes> large = call("x".repeat(100));
         deliverAll();
         assertThat(wasSent(large)).isTrue();
+    }
+
+    @Test
+    void aSlowCallIsProbedEverLessOftenAndNotSentAgain() {
+        served = new CompletableFuture<>();
+        CompletableFuture<Bytes> answer = call("x".repeat(10_000));
+        deliverAll();
+
+        for (int i = 0; i < 90; i++) {
+            pass(TIMEOUT_NANOS / 100);
+        }
+        assertThat(travelling)
+                .hasSize(5)
+                .allMatch(probe -> probe.payload().size() == ForwardLink.ITEM_HEADER_BYTES);
+        assertThat(channels).as("behind the call").containsOnly(Channel.BULK);
+        deliverAll();
+        assertThat(answer).isNotDone();
+
+        served.complete(null);
+        deliverAll();
+        assertThat(answer).isCompleted().isNotCompletedExceptionally();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProbeEndsACallThatWasLostOrWhoseAnswerWas(boolean hasArrived) {
+        CompletableFuture<Bytes> answer = call("a");
+        if (hasArrived) {
+            deliver(travelling.remove(0));
+        }
+        travelling.clear();
+
+        pass(TIMEOUT_NANOS / 10);
+        deliverAll();
+
+        assertThat(wasSent(answer)).isTrue();
+        assertThat(handled).hasSize(hasArrived ? 1 : 0);
+    }
+
+    @Test
+    void theAnswerToAProbeDoesNotOvertakeALargeAnswer() {
+        call("x".repeat(10_000));
+        deliver(travelling.remove(0));
+        pass(TIMEOUT_NANOS / 10);
+        deliver(travelling.remove(1));
+
+        assertThat(channels).hasSize(4).containsOnly(Channel.BULK);
+    }
+
+    @Test
+    void aCallEndsOnceItsReceiverNoLongerLeads() {
+        AtomicBoolean isReplaced = new AtomicBoolean();
+        CompletableFuture<Bytes> answer =
+                follower.call(LEADER, Bytes.utf8("a"), TIMEOUT_NANOS, isReplaced::get);
+        pass(1);
+        assertThat(answer).isNotDone();
+
+        isReplaced.set(true);
+        pass(1);
+
+        assertThat(wasSent(answer)).isTrue();
     }
 
     @Test

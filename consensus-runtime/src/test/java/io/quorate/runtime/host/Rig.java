@@ -52,6 +52,7 @@ final class Rig implements AutoCloseable {
     final Journal journal = new Journal();
     final List<Envelope> sent = new ArrayList<>();
     final List<EngineEvent> events = new ArrayList<>();
+    List<PeerLink> links = List.of();
 
     /** The introductions of hosts, and the answers to them. */
     final List<Envelope> handshake = new ArrayList<>();
@@ -275,7 +276,7 @@ final class Rig implements AutoCloseable {
 
         @Override
         public List<PeerLink> links() {
-            return List.of();
+            return links;
         }
 
         @Override

@@ -36,6 +36,7 @@ final class ScriptedCore implements ProtocolCore<String> {
     boolean leading = true;
     Optional<NodeId> leader = Optional.empty();
     long epoch = 1;
+    int electionTicks;
 
     private final CoreContext context;
 
@@ -83,6 +84,11 @@ final class ScriptedCore implements ProtocolCore<String> {
     public CoreStatus status() {
         return new CoreStatus(
                 role, leading, leader, epoch, decided, context.initialMembers(), peers);
+    }
+
+    @Override
+    public int electionTicks() {
+        return electionTicks;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.transfer.TransferTimer;
+import io.quorate.runtime.transfer.TransferWindow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -224,7 +225,7 @@ class SnapshotTransferTest {
     @Test
     void aReceiverFetchesNoMoreWhileMuchWaitsForItsDisk() {
         long bound = SnapshotReceiver.UNWRITTEN_BYTES_MAX + SnapshotSender.WINDOW_BYTES;
-        try (Rig sender = withSnapshot((int) bound + LARGE);
+        try (Rig sender = withSnapshot((int) (bound + TransferWindow.AHEAD_BYTES_MAX) + LARGE);
                 Rig receiver = Rig.started(Rig.TWO)) {
             beginTransfer(sender, receiver);
             long arrived = 0;
@@ -236,7 +237,7 @@ class SnapshotTransferTest {
                 }
                 deliver(take(receiver), sender);
             }
-            assertThat(arrived).isEqualTo(bound);
+            assertThat(arrived).isBetween(bound, bound + TransferWindow.AHEAD_BYTES_MAX);
 
             receiver.lanes.pass(600_000_000L);
             exchange(sender, receiver, envelope -> true);
@@ -436,6 +437,7 @@ class SnapshotTransferTest {
             receiver.lanes.runAll();
             assertThat(garbled[0]).isTrue();
             for (int i = 0; i < 20; i++) {
+                sender.lanes.pass(600_000_000L);
                 receiver.lanes.pass(600_000_000L);
                 exchange(sender, receiver, envelope -> true);
             }

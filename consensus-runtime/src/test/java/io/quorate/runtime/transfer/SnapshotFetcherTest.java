@@ -70,17 +70,16 @@ class SnapshotFetcherTest {
     void arrivesThoughSomeChunksAreLostAndOthersAreDuplicated() throws IOException {
         SnapshotInfo snapshot = take(10, "a state of more than one chunk");
         SnapshotFetcher fetcher = fetcher(snapshot);
-        for (int i = 0; !fetcher.poll(now); i++) {
-            Chunk chunk = serve();
-            boolean isLost = i % 3 == 1;
-            if (!isLost) {
-                long end = chunk.offset() + chunk.bytes().size();
-                fetcher.onChunk(SERVER, chunk);
-                assertThat(to.receive(snapshot).size()).isEqualTo(end);
-                fetcher.onChunk(SERVER, chunk);
-                assertThat(to.receive(snapshot).size()).isEqualTo(end);
+        for (int served = 0; !fetcher.poll(now); now += SECOND) {
+            while (!requests.isEmpty()) {
+                Chunk chunk = serve();
+                if (served++ % 3 != 1) {
+                    fetcher.onChunk(SERVER, chunk);
+                    long stored = to.receive(snapshot).size();
+                    fetcher.onChunk(SERVER, chunk);
+                    assertThat(to.receive(snapshot).size()).isEqualTo(stored);
+                }
             }
-            now += SECOND;
         }
         assertThat(read(to)).isEqualTo("a state of more than one chunk");
         assertThat(to.current()).contains(snapshot);
@@ -120,15 +119,23 @@ class SnapshotFetcherTest {
     }
 
     @Test
-    void aRequestIsRetriedOnlyAfterTheRetryInterval() throws IOException {
+    void aLateChunkIsRequestedAgainOnlyIfAProbeOvertakesIt() throws IOException {
         SnapshotFetcher fetcher = fetcher(take(10, "a state"));
+        Request chunk = new Request(10, 0);
+        Request probe = new Request(10, 7);
 
         fetcher.poll(now);
         fetcher.poll(now + TransferTimer.RETRY_NANOS);
-        assertThat(requests).hasSize(1);
+        assertThat(requests).containsExactly(chunk);
 
-        fetcher.poll(now + TransferTimer.RETRY_NANOS + 1);
-        assertThat(requests).containsExactly(new Request(10, 0), new Request(10, 0));
+        fetcher.poll(now + SECOND);
+        fetcher.poll(now + 2 * SECOND);
+        assertThat(requests).containsExactly(chunk, probe, probe);
+
+        requests.remove();
+        fetcher.onChunk(SERVER, serve());
+        fetcher.poll(now + 4 * SECOND);
+        assertThat(requests).containsExactly(probe, chunk);
     }
 
     @Test

@@ -213,7 +213,17 @@ public final class ForwardingService implements KvService {
         }
 
         CompletableFuture<A> send(NodeId leader, long timeoutNanos) {
-            return group.peers().call(leader, method, request, timeoutNanos);
+            return group.peers()
+                    .call(leader, method, request, timeoutNanos, () -> isObsoleteAt(leader));
+        }
+
+        /**
+         * A call that is repeated goes to a new leader at once. Any other waits for the former,
+         * which may still know its outcome.
+         */
+        final boolean isObsoleteAt(NodeId leader) {
+            return isRepeated
+                    && !group.redirectsTo().get().map(Member::id).equals(Optional.of(leader));
         }
     }
 
@@ -224,7 +234,8 @@ public final class ForwardingService implements KvService {
 
         @Override
         CompletableFuture<WriteReply> send(NodeId leader, long timeoutNanos) {
-            return group.peers().writeBatch(leader, request, timeoutNanos);
+            return group.peers()
+                    .writeBatch(leader, request, timeoutNanos, () -> isObsoleteAt(leader));
         }
     }
 

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -183,17 +184,39 @@ public final class PeerForwarding implements NodeService {
     /** Calls the leader. The result fails only with a {@link KvFailure}. */
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
             NodeId leader, KvMethod<Q, A> method, Q request, long timeoutNanos) {
-        return call(leader, method.name(), request, method.reply(), timeoutNanos);
+        return call(leader, method, request, timeoutNanos, () -> false);
+    }
+
+    /**
+     * @param isObsolete whether to stop waiting for that leader
+     */
+    <Q extends Message, A extends Message> CompletableFuture<A> call(
+            NodeId leader,
+            KvMethod<Q, A> method,
+            Q request,
+            long timeoutNanos,
+            BooleanSupplier isObsolete) {
+        return call(leader, method.name(), request, method.reply(), timeoutNanos, isObsolete);
     }
 
     /** As {@link #call}, for a write that {@link BatchWrites#isBatch}. */
-    CompletableFuture<WriteReply> writeBatch(NodeId leader, WriteRequest batch, long timeoutNanos) {
-        return call(leader, BATCH, batch, KvMethod.WRITE.reply(), timeoutNanos);
+    CompletableFuture<WriteReply> writeBatch(
+            NodeId leader, WriteRequest batch, long timeoutNanos, BooleanSupplier isObsolete) {
+        return call(leader, BATCH, batch, KvMethod.WRITE.reply(), timeoutNanos, isObsolete);
     }
 
     private <A extends Message> CompletableFuture<A> call(
-            NodeId leader, String name, Message request, A type, long timeoutNanos) {
-        return calls.call(leader, encode((byte) name.length(), name, request), timeoutNanos)
+            NodeId leader,
+            String name,
+            Message request,
+            A type,
+            long timeoutNanos,
+            BooleanSupplier isObsolete) {
+        return calls.call(
+                        leader,
+                        encode((byte) name.length(), name, request),
+                        timeoutNanos,
+                        isObsolete)
                 .handle(
                         (answer, failure) -> {
                             if (failure instanceof NoAnswer silence) {

@@ -1,0 +1,125 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.Capability;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.Transport;
+import io.quorate.runtime.CoreStatus;
+import io.quorate.runtime.Effects;
+import io.quorate.runtime.Input;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The longest round trip to a voter, as the transport measures it, which the core's timeouts
+ * follow. Reports an election timeout that is too short for it. Used on the loop lane.
+ *
+ * @param <M> the core's messages
+ */
+final class RoundTrip<M> {
+
+    /**
+     * Timeouts follow a round trip up to this length. A longer one is a queue, or is left to the
+     * back-off.
+     */
+    private static final long FOLLOWED_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    /** The engines' default, which works with every round trip that is followed. */
+    private static final long USUAL_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** For how many polls in a row a timeout must be too short before that is reported. */
+    private static final int REPORT_POLLS = 20;
+
+    private final Transport transport;
+    private final Loop<M> loop;
+    private final Effects<M> effects;
+    private final long tickNanos;
+    private final long timeoutNanos;
+    private final boolean hasLeases;
+    private long untilPollNanos;
+    private int ticks;
+    private int tooShortPolls;
+
+    /**
+     * @param electionTicks the configured election timeout; 0 if it is unknown
+     */
+    RoundTrip(
+            EngineSpec<M> spec,
+            Transport transport,
+            Loop<M> loop,
+            Effects<M> effects,
+            int electionTicks) {
+        this.transport = transport;
+        this.loop = loop;
+        this.effects = effects;
+        this.tickNanos = spec.tick().toNanos();
+        this.timeoutNanos = electionTicks * tickNanos;
+        this.hasLeases = spec.capabilities().contains(Capability.LEASE_READ);
+    }
+
+    int ticks() {
+        return ticks;
+    }
+
+    void onTicks(long count, CoreStatus status) {
+        untilPollNanos -= count * tickNanos;
+        if (untilPollNanos > 0) {
+            return;
+        }
+        untilPollNanos = POLL_NANOS;
+        List<NodeId> voters = status.membership().voters();
+        transport.links().stream()
+                .filter(link -> link.connected() && voters.contains(link.peer()))
+                .max(Comparator.comparingLong(PeerLink::roundTripNanos))
+                .ifPresent(
+                        longest -> {
+                            follow(longest);
+                            report(longest, status);
+                        });
+    }
+
+    private void follow(PeerLink longest) {
+        int measured = (int) (Math.min(longest.roundTripNanos(), FOLLOWED_NANOS_MAX) / tickNanos);
+        if (measured != ticks) {
+            ticks = measured;
+            loop.step(new Input.RoundTrip<>(ticks));
+        }
+    }
+
+    private void report(PeerLink longest, CoreStatus status) {
+        if (!isTooShortFor(longest.roundTripNanos())) {
+            if (tooShortPolls >= REPORT_POLLS) {
+                effects.event(
+                        EngineEvent.Kind.TIMEOUT_SUFFICIENT,
+                        status.decided(),
+                        "the election timeout suits the round trips again");
+            }
+            tooShortPolls = 0;
+        } else if (tooShortPolls < REPORT_POLLS && ++tooShortPolls == REPORT_POLLS) {
+            effects.event(
+                    EngineEvent.Kind.TIMEOUT_TOO_SHORT,
+                    status.decided(),
+                    "the election timeout of "
+                            + TimeUnit.NANOSECONDS.toMillis(timeoutNanos)
+                            + " ms is too short for "
+                            + (hasLeases ? "leases over " : "")
+                            + "the round trip of "
+                            + TimeUnit.NANOSECONDS.toMillis(longest.roundTripNanos())
+                            + " ms to node "
+                            + longest.peer());
+        }
+    }
+
+    /**
+     * A lease never follows the round trip, so it needs a configured timeout that is long enough.
+     */
+    private boolean isTooShortFor(long nanos) {
+        boolean isCovered =
+                !hasLeases && timeoutNanos >= USUAL_TIMEOUT_NANOS && nanos <= FOLLOWED_NANOS_MAX;
+        return timeoutNanos > 0 && 2 * nanos > timeoutNanos && !isCovered;
+    }
+}
