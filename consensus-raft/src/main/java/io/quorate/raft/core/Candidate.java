@@ -109,6 +109,15 @@ final class Candidate implements Role {
         countOwnVote(effects);
     }
 
+    /**
+     * Gives up, since this term has a leader. Only a message of that leader makes this node follow
+     * it.
+     */
+    @Override
+    public void onPeerAlive(NodeId peer, Effects<RaftMessage> effects) {
+        node.follow(Optional.empty(), effects);
+    }
+
     private void countOwnVote(Effects<RaftMessage> effects) {
         if (!votes.containsKey(node.self()) && node.journal().isDurable(ownVoteLsn)) {
             count(node.self(), true, effects);

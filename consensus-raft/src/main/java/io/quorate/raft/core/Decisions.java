@@ -6,13 +6,16 @@ import io.quorate.runtime.Effects;
 import java.util.List;
 
 /**
- * Hands committed entries to the state machine: in order, only when they are durable on this node,
- * and only while the bytes that wait to be applied stay within a limit.
+ * Hands committed entries to the state machine: in order, and only while the bytes that wait to be
+ * applied stay within a limit.
  *
- * <p>Since only durable entries are applied, the state machine is never ahead of the log after a
- * restart.
+ * <p>An entry must be durable on this node first, except on a leader whose no-op is durable: a
+ * majority of others may commit its commands before its own sync, or without it. So after a crash,
+ * a state machine is ahead of the log only by commands of one term, which this node led, and with
+ * which its log ends. The node then fetches them as any follower does, and does not hand them over
+ * again.
  *
- * <p>Invariant: {@code applied <= handed <= commitIndex}.
+ * <p>Invariant: {@code applied <= handed}, and every entry up to {@code handed} is committed.
  */
 final class Decisions {
 
@@ -24,6 +27,17 @@ final class Decisions {
     private long handed;
     private long applied;
     private long aheadBytes;
+
+    /** While this node leads, the index of its no-op. */
+    private long leadingFrom = Long.MAX_VALUE;
+
+    /**
+     * The size of the entries above {@link #countedDurable} that were handed over before they were
+     * durable.
+     */
+    private long unsyncedBytes;
+
+    private long countedDurable;
 
     Decisions(RaftLog log, Loads loads, long aheadBytesMax) {
         this.log = log;
@@ -38,6 +52,19 @@ final class Decisions {
 
     long applied() {
         return applied;
+    }
+
+    void onLeading(long firstIndexOfTerm) {
+        leadingFrom = firstIndexOfTerm;
+    }
+
+    void onFollowing() {
+        leadingFrom = Long.MAX_VALUE;
+    }
+
+    /** Whether the state machine contains entries that the log has lost in a crash. */
+    boolean isAheadOfLog() {
+        return handed > log.lastIndex();
     }
 
     /**
@@ -68,15 +95,41 @@ final class Decisions {
     }
 
     void handOver(long commitIndex, Effects<RaftMessage> effects) {
-        long limit = Math.min(commitIndex, log.durableIndex());
-        while (handed < limit && aheadBytes < aheadBytesMax) {
+        long durable = Math.min(commitIndex, log.durableIndex());
+        countSynced();
+        while (handed < commitIndex && aheadBytes < aheadBytesMax) {
             Entry entry = log.cached(handed + 1);
-            if (entry == null) {
-                loads.forSelf(log.lsn(handed + 1), log.lsn(limit), LOAD_BYTES, effects);
+            if (entry == null && handed < durable) {
+                loads.forSelf(log.lsn(handed + 1), log.lsn(durable), LOAD_BYTES, effects);
+            }
+            if (entry == null || !mayHandOver(entry)) {
                 return;
             }
             decide(entry, effects);
         }
+    }
+
+    /**
+     * A configuration waits for its sync, since a restart finds the members only in the log. The
+     * limit on bytes makes a slow disk hold the leader back, before its records fill the memory.
+     */
+    private boolean mayHandOver(Entry entry) {
+        return entry.index() <= log.durableIndex()
+                || (log.durableIndex() >= leadingFrom
+                        && entry.kind() == Entry.Kind.COMMAND
+                        && unsyncedBytes < aheadBytesMax);
+    }
+
+    private void countSynced() {
+        if (handed <= log.durableIndex()) {
+            unsyncedBytes = 0;
+        }
+        for (long index = Math.max(countedDurable, log.baseIndex()) + 1;
+                unsyncedBytes > 0 && index <= log.durableIndex();
+                index++) {
+            unsyncedBytes -= log.size(index);
+        }
+        countedDurable = log.durableIndex();
     }
 
     /**
@@ -96,10 +149,11 @@ final class Decisions {
     private void decide(Entry entry, Effects<RaftMessage> effects) {
         check(entry.index() == handed + 1, "entry %d is applied after %d", entry.index(), handed);
         check(
-                entry.index() <= log.durableIndex(),
+                mayHandOver(entry),
                 "entry %d is applied, and the log is durable up to %d",
                 entry.index(),
                 log.durableIndex());
+        unsyncedBytes += entry.index() > log.durableIndex() ? entry.size() : 0;
         handed = entry.index();
         aheadBytes += entry.size();
         if (entry.kind() == Entry.Kind.COMMAND) {

@@ -27,10 +27,16 @@ final class ElectionTimeout {
         backoff.reset();
     }
 
-    /** Draws the next timeout, in ticks. */
-    long draw() {
+    /**
+     * Draws the next timeout, in ticks. A longer round trip also widens its range, so that votes
+     * are rarely split.
+     */
+    long draw(int roundTripTicks) {
         RaftConfig.Timing timing = config.timing();
-        long drawn = random.nextInt(timing.electionTicksMin(), timing.electionTicksMax() + 1);
+        long drawn =
+                random.nextInt(
+                        timing.electionTicksMin() + roundTripTicks,
+                        timing.electionTicksMax() + 2 * roundTripTicks + 1);
         return backoff.lengthen(Priority.electionTicks(drawn, config.elections().priority()));
     }
 }

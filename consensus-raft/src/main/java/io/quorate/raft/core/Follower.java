@@ -28,6 +28,13 @@ final class Follower implements Role {
     private final Map<Long, Long> forwardedReads = new TreeMap<>();
     private Optional<NodeId> leader;
     private long silentTicks;
+
+    /**
+     * The ticks that count toward the election timeout. Unlike {@link #silentTicks}, they also
+     * restart when the leader is merely known to be alive.
+     */
+    private long elapsedTicks;
+
     private long timeoutTicks;
     private boolean hasVoted;
 
@@ -53,7 +60,7 @@ final class Follower implements Role {
 
     @Override
     public boolean hasLiveLeader() {
-        return leader.isPresent() && silentTicks < node.config().timing().electionTicksMin();
+        return leader.isPresent() && elapsedTicks < node.contactTicks();
     }
 
     @Override
@@ -70,12 +77,19 @@ final class Follower implements Role {
             return;
         }
         silentTicks++;
-        if (silentTicks < timeoutTicks) {
+        elapsedTicks++;
+        if (elapsedTicks < timeoutTicks) {
             return;
         }
         if (node.eligibility().mayCampaign()) {
             node.campaign(effects);
-        } else if (leader.isPresent()) {
+        } else {
+            forgetLeader(effects);
+        }
+    }
+
+    void forgetLeader(Effects<RaftMessage> effects) {
+        if (leader.isPresent()) {
             refuseReads(effects);
             leader = Optional.empty();
             node.reportLeader("has no contact with a leader", effects);
@@ -83,9 +97,14 @@ final class Follower implements Role {
     }
 
     @Override
+    public void onPeerAlive(NodeId peer, Effects<RaftMessage> effects) {
+        elapsedTicks = 0;
+    }
+
+    @Override
     public long quietTicks() {
         long most = 2L * node.config().timing().heartbeatTicks();
-        return forwardedReads.isEmpty() ? Math.min(most, timeoutTicks - silentTicks - 1) : 0;
+        return forwardedReads.isEmpty() ? Math.min(most, timeoutTicks - elapsedTicks - 1) : 0;
     }
 
     @Override
@@ -98,6 +117,7 @@ final class Follower implements Role {
      */
     void onLeaderContact(NodeId from, Effects<RaftMessage> effects) {
         silentTicks = 0;
+        elapsedTicks = 0;
         if (leader.isEmpty()) {
             leader = Optional.of(from);
             node.onLeaderKnown(from, effects);
@@ -110,6 +130,7 @@ final class Follower implements Role {
     void voted() {
         hasVoted = true;
         silentTicks = 0;
+        elapsedTicks = 0;
         timeoutTicks = node.drawElectionTimeout();
     }
 
@@ -153,24 +174,21 @@ final class Follower implements Role {
         node.commitTo(Math.min(append.leaderCommit(), verified), effects);
         long match = Math.max(verified, node.commitIndex());
         check(match <= log.lastIndex(), "confirms entry %d of %d", match, log.lastIndex());
-        if (append.entries().isEmpty() && isBehindSlowSync()) {
+        if (append.entries().isEmpty() && mayReplyAtOnce()) {
             effects.send(from, confirmation(append, Math.min(match, log.durableIndex())));
+        } else {
+            confirmation(append, match).sendTo(from, effects);
         }
-        confirmation(append, match).sendTo(from, effects);
     }
 
     /**
-     * Whether a slow disk sync delays this node's replies for so long that the leader could
-     * consider it down. If so, the node sends an extra, immediate reply to each heartbeat,
-     * confirming only what is durable already. False again after the stall timeout, so that a node
-     * with a dead disk does not count towards the leader's quorum.
+     * Whether the reply to a heartbeat need not wait for a sync, if it confirms only what is
+     * durable already. False after the stall timeout, so that a node with a dead disk confirms no
+     * leader.
      */
-    private boolean isBehindSlowSync() {
-        RaftConfig.Timing timing = node.config().timing();
-        int stalled = node.journal().stalledTicks();
-        return stalled >= timing.heartbeatTicks()
-                && stalled <= timing.stallTicks()
-                && node.terms().isDurable();
+    private boolean mayReplyAtOnce() {
+        return node.terms().isDurable()
+                && node.journal().stalledTicks() <= node.config().timing().stallTicks();
     }
 
     private AppendEntriesReply confirmation(AppendEntries append, long match) {
@@ -269,7 +287,7 @@ final class Follower implements Role {
             effects.refuse(id, node.notLeader());
             return;
         }
-        forwardedReads.put(id, node.now() + node.config().timing().electionTicksMax());
+        forwardedReads.put(id, node.now() + node.timeoutTicks());
         RaftMessage request = new RaftMessage.ReadIndex(node.term(), node.bootCount(), id);
         if (node.terms().isDurable()) {
             // A ReadIndex request acknowledges no entries, so it need not wait for their sync.
@@ -300,9 +318,7 @@ final class Follower implements Role {
                 return;
             }
             effects.refuse(
-                    read.getKey(),
-                    new ConsensusError.Timeout(
-                            node.duration(node.config().timing().electionTicksMax())));
+                    read.getKey(), new ConsensusError.Timeout(node.duration(node.timeoutTicks())));
             oldestFirst.remove();
         }
     }

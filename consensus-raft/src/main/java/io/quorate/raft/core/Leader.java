@@ -69,6 +69,7 @@ final class Leader implements Role {
      */
     void begin(Effects<RaftMessage> effects) {
         replication.membersChanged();
+        node.decisions().onLeading(firstIndexOfTerm);
         propose(Entry.Kind.NOOP, Bytes.EMPTY, effects);
         replication.heartbeat(effects);
         pace.busy(node.now());
@@ -117,13 +118,14 @@ final class Leader implements Role {
             return;
         }
         transfer.onTick(effects);
-        boolean alone = silentTicks() > node.config().timing().electionTicksMax();
+        boolean alone =
+                node.now() - quorumOf(replication::aliveTick, node.now()) > node.timeoutTicks();
         if (node.config().elections().checkQuorum() && alone) {
             node.stepDown("has lost contact with a majority", effects);
             return;
         }
         if (node.journal().stalledTicks() > node.config().timing().stallTicks()) {
-            node.stepDown("its disk makes no progress", effects);
+            abdicate("its disk makes no progress", effects);
             return;
         }
         if (hasCommittedInTerm() && !membership.isInProgress() && !transfer.isInProgress()) {
@@ -140,6 +142,11 @@ final class Leader implements Role {
     private void heartbeat(Effects<RaftMessage> effects) {
         replication.heartbeat(effects);
         notice.onSent();
+    }
+
+    @Override
+    public void onPeerAlive(NodeId peer, Effects<RaftMessage> effects) {
+        replication.onAlive(peer);
     }
 
     @Override
@@ -270,7 +277,8 @@ final class Leader implements Role {
         if (reads.hasUnasked() && hasCommittedInTerm()) {
             reads.startRound(node.commitIndex(), replication.nextSequence());
             confirmReads(effects);
-            heartbeat(effects);
+            replication.sendEmpty(effects);
+            notice.onSent();
         }
         if (replication.sendNew(effects)) {
             notice.onSent();
@@ -326,8 +334,7 @@ final class Leader implements Role {
      */
     boolean isReachable(NodeId voter) {
         return voter.equals(node.self())
-                || (node.now() - replication.contactTick(voter)
-                                < node.config().timing().electionTicksMin()
+                || (node.now() - replication.contactTick(voter) < node.contactTicks()
                         && !replication.isStalled(voter));
     }
 
@@ -339,14 +346,15 @@ final class Leader implements Role {
                 || (replication.isInContact(voter) && !replication.isStalled(voter));
     }
 
-    /**
-     * Steps down, since this node's removal is committed (end of §6). The most up-to-date voter
-     * gets a {@code TimeoutNow}.
-     */
+    /** Steps down, since this node's removal is committed (end of §6). */
     void leave(Effects<RaftMessage> effects) {
-        if (node.role() != this) {
-            return;
+        if (node.role() == this) {
+            abdicate("is no longer a member", effects);
         }
+    }
+
+    /** Steps down, and sends the most up-to-date voter a {@code TimeoutNow}. */
+    private void abdicate(String why, Effects<RaftMessage> effects) {
         replication.heartbeat(effects);
         replication
                 .mostUpToDate()
@@ -354,7 +362,7 @@ final class Leader implements Role {
                         successor ->
                                 new RaftMessage.TimeoutNow(node.term(), false)
                                         .sendTo(successor, effects));
-        node.stepDown("is no longer a member", effects);
+        node.stepDown(why, effects);
     }
 
     @Override
@@ -364,6 +372,7 @@ final class Leader implements Role {
 
     @Override
     public void end(Effects<RaftMessage> effects) {
+        node.decisions().onFollowing();
         reads.refuseAll(effects);
         membership.end(effects);
         transfer.end();

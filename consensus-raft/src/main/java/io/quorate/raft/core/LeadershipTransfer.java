@@ -67,7 +67,7 @@ final class LeadershipTransfer {
     }
 
     private void begin(@Nullable Long id, NodeId target) {
-        running = new Running(id, target, node.now() + node.config().timing().electionTicksMax());
+        running = new Running(id, target, node.now() + node.timeoutTicks());
         sentTimeoutNow = false;
     }
 
@@ -77,9 +77,7 @@ final class LeadershipTransfer {
             running = null;
             if (late.id() != null) {
                 effects.giveUp(
-                        late.id(),
-                        new ConsensusError.Timeout(
-                                node.duration(node.config().timing().electionTicksMax())));
+                        late.id(), new ConsensusError.Timeout(node.duration(node.timeoutTicks())));
             }
         }
     }
@@ -124,8 +122,7 @@ final class LeadershipTransfer {
         if (running != null && running.id() != null) {
             // The target's election has begun, so set a new deadline. It includes the time to sync
             // this node's vote.
-            long deadlineTick =
-                    node.now() + node.config().timing().electionTicksMax() + node.syncTicks();
+            long deadlineTick = node.now() + node.timeoutTicks() + node.syncTicks();
             node.transferOutcome().await(new Request(running.id(), running.target(), deadlineTick));
         }
     }

@@ -48,7 +48,7 @@ final class MembershipChanger {
             effects.complete(id);
             return;
         }
-        long timeoutTicks = CATCH_UP_TIMEOUTS * node.config().timing().electionTicksMax();
+        long timeoutTicks = CATCH_UP_TIMEOUTS * node.timeoutTicks();
         change = new Change(id, request, node.now() + timeoutTicks);
         advance(effects);
     }
@@ -182,7 +182,7 @@ final class MembershipChanger {
         Change late = change;
         if (late != null && late.deadlineTick() <= node.now()) {
             change = null;
-            long timeoutTicks = CATCH_UP_TIMEOUTS * node.config().timing().electionTicksMax();
+            long timeoutTicks = CATCH_UP_TIMEOUTS * node.timeoutTicks();
             effects.giveUp(late.id(), new ConsensusError.Timeout(node.duration(timeoutTicks)));
         }
         advance(effects);

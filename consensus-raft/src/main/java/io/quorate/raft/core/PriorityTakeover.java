@@ -25,7 +25,7 @@ final class PriorityTakeover {
         this.replication = replication;
         // Give all voters time to reply, so that the first to reply is not mistaken for the one
         // with the highest priority.
-        this.nextTick = node.now() + node.config().timing().electionTicksMin();
+        this.nextTick = node.now() + node.contactTicks();
     }
 
     /**

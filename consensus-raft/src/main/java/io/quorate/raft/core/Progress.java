@@ -3,6 +3,7 @@ package io.quorate.raft.core;
 import static io.quorate.runtime.Invariant.check;
 
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's view of the replication to one peer.
@@ -36,9 +37,13 @@ final class Progress {
     private long ackedSequence;
     private long promisedSequence;
     private long contactTick;
+    private long aliveTick;
     private long unconfirmedSinceTick;
     private boolean hasReplied;
-    private boolean isProbePending;
+
+    /** The entries of the probe that has no reply yet. */
+    private @Nullable Inflight pendingProbe;
+
     private int priority = RaftMessage.AppendEntriesReply.NO_CLAIM;
 
     /**
@@ -88,6 +93,14 @@ final class Progress {
         return contactTick;
     }
 
+    long aliveTick() {
+        return Math.max(contactTick, aliveTick);
+    }
+
+    void onAlive(long nowTick) {
+        aliveTick = nowTick;
+    }
+
     boolean hasReplied() {
         return hasReplied;
     }
@@ -115,7 +128,7 @@ final class Progress {
     /** Whether entries may be sent now. */
     boolean maySend(int messagesMax, long bytesMax) {
         return switch (state) {
-            case PROBE -> !isProbePending;
+            case PROBE -> pendingProbe == null;
             case REPLICATE -> inflight.size() < messagesMax && inflightBytes < bytesMax;
             case SNAPSHOT -> false;
         };
@@ -131,24 +144,39 @@ final class Progress {
             inflight.addLast(new Inflight(lastIndex, bytes));
             inflightBytes += bytes;
         } else if (state == State.PROBE) {
-            isProbePending = true;
+            pendingProbe = new Inflight(lastIndex, bytes);
         }
     }
 
-    /** Records that the peer has all entries up to {@code index} durably. */
-    void matched(long index, long sequence, long nowTick) {
-        matchSequence = Math.max(matchSequence, sequence);
-        matchIndex = Math.max(matchIndex, index);
+    /**
+     * Records a reply that has accepted a message. The peer has the entries that it confirms
+     * durably.
+     */
+    void matched(RaftMessage.AppendEntriesReply reply, long nowTick) {
+        matchSequence = Math.max(matchSequence, reply.sequence());
+        matchIndex = Math.max(matchIndex, reply.matchIndex());
+        if (state == State.PROBE) {
+            endProbe(reply.prevLogIndex(), nowTick);
+        }
         while (!inflight.isEmpty() && inflight.getFirst().lastIndex() <= matchIndex) {
             inflightBytes -= inflight.removeFirst().bytes();
             unconfirmedSinceTick = nowTick;
         }
-        if (state == State.PROBE) {
-            state = State.REPLICATE;
-            nextIndex = matchIndex + 1;
-        }
         nextIndex = Math.max(nextIndex, matchIndex + 1);
-        isProbePending = false;
+    }
+
+    /**
+     * The reply to a heartbeat may overtake that to the probe, which waits for a sync. So the
+     * probe's entries stay in flight, until a rejection shows their loss.
+     */
+    private void endProbe(long prevLogIndex, long nowTick) {
+        state = State.REPLICATE;
+        if (prevLogIndex != nextIndex - 1) {
+            nextIndex = matchIndex + 1;
+        } else if (pendingProbe != null) {
+            sent(pendingProbe.lastIndex(), pendingProbe.bytes(), nowTick);
+        }
+        pendingProbe = null;
     }
 
     /**
@@ -173,7 +201,7 @@ final class Progress {
     void probe(long next) {
         state = State.PROBE;
         nextIndex = next;
-        isProbePending = false;
+        pendingProbe = null;
         forgetInflight();
     }
 

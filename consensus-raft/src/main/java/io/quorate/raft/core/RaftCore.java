@@ -16,6 +16,7 @@ import io.quorate.runtime.Effects;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.core.HeartbeatPace;
 import io.quorate.runtime.core.IdleTicks;
+import io.quorate.runtime.core.Priority;
 import java.time.Duration;
 import java.util.List;
 
@@ -34,6 +35,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     private final Snapshots snapshots;
     private final Recovery recovery;
     private long commitBefore;
+    private long appliedAtStart;
 
     public RaftCore(CoreContext context, RaftConfig config) {
         Configuration initial = new Configuration(0, context.initialMembers().members(), List.of());
@@ -44,7 +46,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
         this.journal = node.journal();
         this.decisions = node.decisions();
         this.snapshots = node.snapshots();
-        this.recovery = new Recovery(log, initial);
+        this.recovery = new Recovery(context.self(), log, initial);
     }
 
     RaftNode node() {
@@ -81,8 +83,9 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
         }
         long snapshot = snapshots.index();
         check(applied >= snapshot, "the state has %d, and its snapshot %d", applied, snapshot);
-        commitBefore = applied;
-        node.start(commitBefore, effects);
+        appliedAtStart = applied;
+        node.start(applied, effects);
+        commitBefore = node.commitIndex();
     }
 
     // ---- time and messages ----
@@ -103,7 +106,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
 
     @Override
     public int electionTicks() {
-        return node.config().timing().electionTicksMin();
+        return node.contactTicks();
     }
 
     @Override
@@ -130,6 +133,34 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     @Override
     public void onReceived(NodeId from, RaftMessage message, Effects<RaftMessage> effects) {
         receiver.onReceived(from, message, effects);
+    }
+
+    @Override
+    public void onRoundTrip(int ticks, Effects<RaftMessage> effects) {
+        node.onRoundTrip(ticks);
+    }
+
+    @Override
+    public void onPeerAlive(NodeId peer, Effects<RaftMessage> effects) {
+        node.role().onPeerAlive(peer, effects);
+    }
+
+    /** Without pre-vote, a campaign would depose a leader that the others still reach. */
+    @Override
+    public void onLeaderDown(Effects<RaftMessage> effects) {
+        if (node.config().elections().preVote() && node.role() instanceof Follower follower) {
+            follower.forgetLeader(effects);
+        }
+    }
+
+    @Override
+    public void onCampaign(int round, Effects<RaftMessage> effects) {
+        if (node.config().elections().preVote()
+                && node.role().leader().isEmpty()
+                && Priority.takesTurn(round, node.config().elections().priority())
+                && node.eligibility().mayCampaign()) {
+            node.campaign(effects);
+        }
     }
 
     @Override
@@ -221,7 +252,12 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
 
     @Override
     public void onSnapshotTaken(SnapshotInfo snapshot, Effects<RaftMessage> effects) {
-        snapshots.onNewSnapshot(snapshot, effects);
+        if (snapshot.position() > node.commitIndex()) {
+            // The state machine has survived entries that the log has lost, and now replaces them.
+            onSnapshotInstalled(node.self(), snapshot, effects);
+        } else {
+            snapshots.onNewSnapshot(snapshot, effects);
+        }
     }
 
     @Override
@@ -281,7 +317,11 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
 
     private void checkDecisions(long commitIndex) {
         long handed = decisions.handed();
-        check(handed <= commitIndex, "handed over %d of %d", handed, commitIndex);
+        check(
+                handed <= Math.max(commitIndex, appliedAtStart),
+                "handed over %d of %d",
+                handed,
+                commitIndex);
         check(decisions.applied() <= handed, "applied %d of %d", decisions.applied(), handed);
         check(log.baseIndex() <= handed, "base %d beyond %d", log.baseIndex(), handed);
         check(snapshots.index() <= handed, "snapshot %d beyond %d", snapshots.index(), handed);

@@ -165,9 +165,8 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * The reply to {@link AppendEntries}. It normally waits until the sender's records are durable,
-     * but may be sent at once if the sender's term and the entries that it confirms are durable
-     * already.
+     * The reply to {@link AppendEntries}. It waits until the sender's records are durable, unless
+     * it answers a heartbeat: it then needs only a durable term, and confirms only durable entries.
      *
      * @param success whether the logs matched
      * @param prevLogIndex copied from the request

@@ -52,6 +52,7 @@ final class RaftNode {
     private Role role;
     private long commitIndex;
     private long now;
+    private int roundTripTicks;
 
     RaftNode(CoreContext context, RaftConfig config, Configuration initial) {
         this.self = context.self();
@@ -63,7 +64,7 @@ final class RaftNode {
         this.log = new RaftLog(journal, config.retention().cachedBytesMax());
         this.decisions = new Decisions(log, loads, config.flow().applyAheadBytesMax());
         this.configurations = new Configurations(initial);
-        this.snapshots = new Snapshots(config, log, loads, configurations, terms);
+        this.snapshots = new Snapshots(config, log, loads, configurations, terms, decisions);
         this.leasePromise =
                 new LeasePromise(
                         tick,
@@ -166,7 +167,21 @@ final class RaftNode {
 
     /** Draws a random election timeout, in ticks. It is 1 if this node is the only voter. */
     long drawElectionTimeout() {
-        return eligibility.isAlone() ? 1 : electionTimeout.draw();
+        return eligibility.isAlone() ? 1 : electionTimeout.draw(roundTripTicks);
+    }
+
+    void onRoundTrip(int ticks) {
+        roundTripTicks = ticks;
+    }
+
+    /** The longest silence of a peer that counts as in contact: the shortest election timeout. */
+    int contactTicks() {
+        return config.timing().electionTicksMin() + roundTripTicks;
+    }
+
+    /** How long a request to a peer may take: the longest election timeout. */
+    int timeoutTicks() {
+        return config.timing().electionTicksMax() + 2 * roundTripTicks;
     }
 
     void resetBackoff() {
@@ -193,11 +208,12 @@ final class RaftNode {
     // ---- terms and roles ----
 
     /**
-     * Starts the node as a follower, with the entries up to {@code index} known to be committed.
+     * Starts the node as a follower whose state machine contains the entries up to {@code applied}.
+     * The log may end before that; see {@link Decisions}.
      */
-    void start(long index, Effects<RaftMessage> effects) {
-        commitIndex = index;
-        decisions.jumpTo(index);
+    void start(long applied, Effects<RaftMessage> effects) {
+        commitIndex = Math.min(applied, log.lastIndex());
+        decisions.jumpTo(applied);
         effects.membership(configuration().reachable(initialMembers));
         role = new Follower(this, Optional.empty());
     }

@@ -63,7 +63,7 @@ final class ReadQueue {
     void startRound(long commitIndex, long round) {
         long term = node.log().term(commitIndex);
         check(term == node.term(), "reads of a new leader at %d of term %d", commitIndex, term);
-        long deadline = node.now() + 2L * node.config().timing().electionTicksMax();
+        long deadline = node.now() + 2L * node.timeoutTicks();
         while (!unassigned.isEmpty()) {
             waiting.addLast(new Read(unassigned.removeFirst(), commitIndex, round, deadline));
         }

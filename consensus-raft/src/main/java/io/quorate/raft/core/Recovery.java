@@ -4,16 +4,25 @@ import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.Effects;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Rebuilds a node's state from its newest snapshot and its log. */
 final class Recovery implements Records.Reader {
 
+    private final NodeId self;
     private final RaftLog log;
+
+    /** The terms in which this node has voted for itself. */
+    private final Set<Long> ownTerms = new TreeSet<>();
+
     private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
     private final Configuration given;
     private Configuration initial;
@@ -24,7 +33,8 @@ final class Recovery implements Records.Reader {
     private boolean bootstrapped;
     private boolean empty = true;
 
-    Recovery(RaftLog log, Configuration initial) {
+    Recovery(NodeId self, RaftLog log, Configuration initial) {
+        this.self = self;
         this.log = log;
         this.given = initial;
         this.initial = initial;
@@ -76,6 +86,9 @@ final class Recovery implements Records.Reader {
                 state.bootCount(),
                 hardState.bootCount());
         hardState = state;
+        if (state.votedFor().equals(Optional.of(self))) {
+            ownTerms.add(term);
+        }
     }
 
     @Override
@@ -151,13 +164,22 @@ final class Recovery implements Records.Reader {
         long last = log.lastIndex();
         check(last >= snapshotIndex, "the log ends at %d, its snapshot at %d", last, snapshotIndex);
         configurations.tailMap(snapshotIndex, false).values().forEach(found::add);
-        if (applied > log.lastIndex()) {
+        if (applied > log.lastIndex() && !mayHaveAppliedUnsynced(found.latest())) {
             throw corrupt(
                     "the state machine contains "
                             + applied
                             + ", and the log ends at "
                             + log.lastIndex());
         }
+    }
+
+    /**
+     * Whether this node may have led the log's last term, and others could commit without it; see
+     * {@link Decisions}.
+     */
+    private boolean mayHaveAppliedUnsynced(Configuration members) {
+        return ownTerms.contains(log.lastTerm())
+                && members.quorum().isReachedBy(voter -> !voter.equals(self));
     }
 
     private static void require(boolean holds, String rule, long a, long b) {

@@ -65,6 +65,19 @@ final class Replication {
         return progress == null ? 0 : progress.contactTick();
     }
 
+    /** When a peer last replied, or was reported to be alive. */
+    long aliveTick(NodeId peer) {
+        Progress progress = peers.get(peer);
+        return progress == null ? 0 : progress.aliveTick();
+    }
+
+    void onAlive(NodeId peer) {
+        Progress progress = peers.get(peer);
+        if (progress != null) {
+            progress.onAlive(node.now());
+        }
+    }
+
     long ackedSequence(NodeId peer) {
         Progress progress = peers.get(peer);
         return progress == null ? 0 : progress.ackedSequence();
@@ -116,13 +129,11 @@ final class Replication {
     /** Whether a peer has confirmed none of its entries in flight for an election timeout. */
     boolean isStalled(NodeId peer) {
         Progress progress = peers.get(peer);
-        return progress != null
-                && progress.waitedTicks(node.now()) >= config.timing().electionTicksMin();
+        return progress != null && progress.waitedTicks(node.now()) >= node.contactTicks();
     }
 
     private boolean isInContact(Progress progress) {
-        return progress.hasReplied()
-                && node.now() - progress.contactTick() < config.timing().electionTicksMin();
+        return progress.hasReplied() && node.now() - progress.contactTick() < node.contactTicks();
     }
 
     /** The lowest index that some responsive peer still lacks. */
@@ -173,6 +184,24 @@ final class Replication {
         peers.forEach((id, progress) -> send(id, progress, true, effects));
     }
 
+    /** Sends each peer a message without entries, whose reply waits for no sync. */
+    void sendEmpty(Effects<RaftMessage> effects) {
+        peers.forEach((id, progress) -> sendEmpty(id, progress, effects));
+    }
+
+    private void sendEmpty(NodeId to, Progress progress, Effects<RaftMessage> effects) {
+        long prev = progress.nextIndex() - 1;
+        if (needsSnapshot(progress)) {
+            sendAppend(to, progress, 0, 0, 0, List.of(), effects);
+        } else {
+            sendAppend(to, progress, prev, log.term(prev), node.commitIndex(), List.of(), effects);
+        }
+    }
+
+    private boolean needsSnapshot(Progress progress) {
+        return progress.state() == State.SNAPSHOT || progress.nextIndex() <= log.baseIndex();
+    }
+
     /**
      * Sends the entries that each peer lacks, as far as its in-flight limits allow, and returns
      * whether every peer got some.
@@ -200,10 +229,10 @@ final class Replication {
     private boolean send(
             NodeId to, Progress progress, boolean always, Effects<RaftMessage> effects) {
         long prev = progress.nextIndex() - 1;
-        if (progress.state() == State.SNAPSHOT || prev < log.baseIndex()) {
+        if (needsSnapshot(progress)) {
             offerSnapshot(to, progress, effects);
             if (always) {
-                sendAppend(to, progress, 0, 0, 0, List.of(), effects);
+                sendEmpty(to, progress, effects);
             }
             return false;
         }
@@ -317,7 +346,7 @@ final class Replication {
                     "a peer confirms entry %d, and its leader has %d",
                     reply.matchIndex(),
                     log.lastIndex());
-            progress.matched(reply.matchIndex(), reply.sequence(), node.now());
+            progress.matched(reply, node.now());
             if (progress.state() == State.SNAPSHOT && reply.matchIndex() >= log.baseIndex()) {
                 progress.probe(progress.matchIndex() + 1);
             }

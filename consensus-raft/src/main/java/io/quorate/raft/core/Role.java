@@ -51,6 +51,9 @@ sealed interface Role permits Follower, Candidate, Leader {
      */
     long silentTicks();
 
+    /** See {@link io.quorate.runtime.Input.PeerAlive}. */
+    void onPeerAlive(NodeId peer, Effects<RaftMessage> effects);
+
     /** Called when more of this node's log has become durable. */
     default void onDurable(Effects<RaftMessage> effects) {}
 

@@ -18,6 +18,7 @@ final class Snapshots {
     private final Loads loads;
     private final Configurations configurations;
     private final Terms terms;
+    private final Decisions decisions;
     private final SnapshotInterval interval;
     private final CatchUpLog keptLog;
     private long index;
@@ -30,7 +31,9 @@ final class Snapshots {
             RaftLog log,
             Loads loads,
             Configurations configurations,
-            Terms terms) {
+            Terms terms,
+            Decisions decisions) {
+        this.decisions = decisions;
         this.config = config;
         this.log = log;
         this.loads = loads;
@@ -134,12 +137,13 @@ final class Snapshots {
 
     /**
      * Releases the disk records that the log no longer needs. This is postponed while entries are
-     * being read from disk.
+     * being read from disk, and while a restart needs this node's old vote to explain why the state
+     * machine is ahead of the log.
      */
     void release(Effects<RaftMessage> effects) {
         long base = log.baseIndex();
         check(base <= index, "entries up to %d are dropped, the snapshot has %d", base, index);
-        releaseDue = !loads.isIdle();
+        releaseDue = !loads.isIdle() || decisions.isAheadOfLog();
         if (!releaseDue) {
             terms.save(effects);
             long kept = terms.writtenLsn();
@@ -161,7 +165,8 @@ final class Snapshots {
 
     /** The header of a snapshot that ends at {@code position}. */
     Bytes header(long position) {
-        long termThere = position == index ? term : log.term(position);
+        // Beyond the log's end, the state machine has only commands of the log's last term.
+        long termThere = position == index ? term : log.term(Math.min(position, log.lastIndex()));
         return new SnapshotHeader(termThere, configurations.at(position)).encode();
     }
 }

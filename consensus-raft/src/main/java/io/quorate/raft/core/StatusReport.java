@@ -26,7 +26,7 @@ final class StatusReport {
                 role instanceof Leader,
                 role.leader(),
                 node.term(),
-                node.commitIndex(),
+                Math.max(node.commitIndex(), node.decisions().handed()),
                 node.configuration().membership(),
                 peers);
     }

@@ -239,8 +239,7 @@ class RaftPaperTest {
             node.receive(3, success(node.tick(TestNode.HEARTBEAT).lastAppendTo(3)));
             node.propose(7, "a").accept(2).accept(3);
             assertThat(node.raft.commitIndex()).isEqualTo(2);
-            assertThat(node.effects.decided).doesNotContain(2L);
-            assertThat(node.durable().effects.decided).contains(2L);
+            assertThat(node.effects.decided).contains(2L);
         }
 
         @Test
@@ -540,8 +539,8 @@ class RaftPaperTest {
             node.tick(TestNode.HEARTBEAT);
             assertThat(node.effects.reads).isEmpty();
             AppendEntries before = node.lastAppendTo(3);
-            // The answer to the heartbeat tells what node 2 lacks.
-            node.accept(2).accept(2);
+            // The first answer shows where the logs match, and the second confirms the no-op.
+            node.accept(2).tick(TestNode.HEARTBEAT).accept(2);
             assertThat(node.raft.commitIndex()).isEqualTo(3);
             assertThat(node.effects.reads).isEmpty();
             node.receive(3, success(before));

@@ -4,6 +4,7 @@ import static io.quorate.raft.core.TestNode.HEARTBEAT;
 import static io.quorate.raft.core.TestNode.append;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
 import io.quorate.raft.core.RaftMessage.AppendEntries;
 import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
 import io.quorate.raft.core.RaftMessage.ReadIndex;
@@ -37,7 +38,7 @@ class SlowSyncTest {
     void aHeartbeatIsAnsweredAtOnceWithTheDurableEntriesOnly() {
         TestNode node = syncing();
         assertThat(confirmedAtOnce(node, AFTER_ENTRY_2)).containsExactly(1L);
-        assertThat(node.lastSent(AppendEntriesReply.class).matchIndex()).isEqualTo(2);
+        assertThat(node.count(AppendEntriesReply.class)).isEqualTo(1);
     }
 
     @Test
@@ -59,6 +60,25 @@ class SlowSyncTest {
     @Test
     void aReadWaitsForTheSyncOfTheTerm() {
         assertThat(requestsReadIndexAtOnce(syncing().receive(2, append(2, 2, 1, 1)))).isFalse();
+    }
+
+    @Test
+    void aReadIsConfirmedByAMessageWithoutEntries() {
+        TestNode node = TestNode.of(3).leadAndCommit().forget();
+        node.core.onProposed(1, Bytes.utf8("a"), node.effects);
+        node.read(5);
+        assertThat(node.appendsTo(2))
+                .extracting(append -> append.entries().size())
+                .containsExactly(0, 1);
+        assertThat(node.receive(2, TestNode.success(node.appendsTo(2).get(0))).effects.reads)
+                .containsEntry(5L, 1L);
+    }
+
+    @Test
+    void aHeartbeatsReplyThatOvertakesThatOfAProbeResendsNothing() {
+        TestNode node = TestNode.of(3).lead().forget().tick(HEARTBEAT);
+        node.accept(2).tick(HEARTBEAT);
+        assertThat(node.appendsTo(2)).allMatch(append -> append.entries().isEmpty());
     }
 
     @Test

@@ -123,7 +123,7 @@ final class TestNode {
         return node;
     }
 
-    private TestNode step(Input<RaftMessage> input) {
+    TestNode step(Input<RaftMessage> input) {
         core.step(input, effects);
         core.checkInvariants();
         core.batchEnded(effects);
