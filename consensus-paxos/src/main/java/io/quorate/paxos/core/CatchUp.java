@@ -15,6 +15,7 @@ import io.quorate.runtime.core.SnapshotInterval;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ final class CatchUp {
 
     /** How many ticks a slot may be missing before this node requests it. */
     private static final int REQUEST_DELAY_TICKS = 2;
+
+    private static final int BUSY_PEER_TIMEOUTS = 8;
 
     private final PaxosConfig config;
     private final Acceptor acceptor;
@@ -39,6 +42,19 @@ final class CatchUp {
 
     private int nextPeer;
     private int quietTicks;
+    private final ValueRequest request;
+
+    /** The first slot of the open {@link #request}. */
+    private long requested;
+
+    /**
+     * The sender of the last message, which is asked first: it is alive, and has likely shown the
+     * gap.
+     */
+    private @Nullable NodeId lastSender;
+
+    /** Whether a peer has failed to close the present gap, so that all are asked in turn. */
+    private boolean isSearching;
 
     private @Nullable NodeId loadingFor;
     private long loadFirst;
@@ -58,6 +74,7 @@ final class CatchUp {
         this.origin = new SnapshotOrigin(config.electionTicks(), tick);
         this.keptLog = new CatchUpLog(config.catchUpBytes(), config.electionTicks());
         this.clock = node.clock();
+        this.request = new ValueRequest(node);
         int others = configurations.others(self).size();
         this.nextPeer = others == 0 ? 0 : random.nextInt(others);
     }
@@ -88,22 +105,58 @@ final class CatchUp {
         List<NodeId> others = configurations.others(self);
         if (!shouldRequest(learner.firstMissing()) || others.isEmpty()) {
             quietTicks = 0;
+            isSearching = false;
+            request.end();
             remindOrigin(effects);
+        } else if (request.peer().isPresent()) {
+            await(request.peer().get(), effects);
         } else if (++quietTicks > REQUEST_DELAY_TICKS) {
+            requestMissing(origin.peer().orElseGet(() -> nextPeer(others)), effects);
+        }
+    }
+
+    private NodeId nextPeer(List<NodeId> others) {
+        if (!isSearching && lastSender != null && others.contains(lastSender)) {
+            nextPeer = others.indexOf(lastSender);
+        } else {
             nextPeer = (nextPeer + 1) % others.size();
-            requestMissing(origin.peer().orElse(others.get(nextPeer)), effects);
+        }
+        return others.get(nextPeer);
+    }
+
+    private void await(NodeId peer, Effects<PaxosMessage> effects) {
+        switch (request.onTick()) {
+            case WAIT -> {}
+            case PROBE -> probe(peer, effects);
+            case GIVE_UP -> isSearching = true;
+        }
+    }
+
+    /** Requests no slot, which gets a small reply. */
+    private void probe(NodeId peer, Effects<PaxosMessage> effects) {
+        long first = learner.firstMissing();
+        effects.send(peer, new Learn(first, first - 1));
+    }
+
+    void onContact(NodeId from) {
+        lastSender = from;
+        request.onAlive(from);
+    }
+
+    void onPeerDown(NodeId peer) {
+        if (request.peer().equals(Optional.of(peer))) {
+            request.end();
         }
     }
 
     /**
-     * Sends a keep-alive, in the form of a request for one slot, to the peer whose snapshot this
-     * node has installed. While this node applies its backlog it requests nothing else, and without
-     * contact that peer would drop the slots that this node still needs.
+     * Sends a keep-alive to the peer whose snapshot this node has installed. While this node
+     * applies its backlog it requests nothing else, and without contact that peer would drop the
+     * slots that this node still needs.
      */
     private void remindOrigin(Effects<PaxosMessage> effects) {
         if (!origin.isInstalling() && clock.now() % config.electionTicks() == 0) {
-            long first = learner.firstMissing();
-            origin.peer().ifPresent(peer -> effects.send(peer, new Learn(first, first)));
+            origin.peer().ifPresent(peer -> probe(peer, effects));
         }
     }
 
@@ -127,8 +180,20 @@ final class CatchUp {
         long first = learner.firstMissing();
         quietTicks = 0;
         if (shouldRequest(first)) {
+            requested = first;
+            request.onSent(peer, silenceTimeouts(peer));
             effects.send(peer, new Learn(first, learner.gapEnd(first)));
         }
+    }
+
+    /**
+     * A peer that has just spoken is likely to be silent only because its reply is large. A leader
+     * needs no such credit, since the host reports that it is alive.
+     */
+    private int silenceTimeouts(NodeId peer) {
+        boolean leads =
+                acceptor.promised() != Ballot.NONE && Ballot.node(acceptor.promised()).equals(peer);
+        return peer.equals(lastSender) && !leads ? BUSY_PEER_TIMEOUTS : 1;
     }
 
     void onLearned(NodeId from, Learned learned, Effects<PaxosMessage> effects) {
@@ -137,9 +202,14 @@ final class CatchUp {
         if (!learned.items().isEmpty() || !shouldRequest(learner.firstMissing())) {
             origin.onLearned(from);
         }
+        if (learned.items().isEmpty()) {
+            isSearching |= request.onEmptyReply(from);
+        } else if (learned.items().stream().anyMatch(item -> item.slot() == requested)) {
+            request.end();
+        }
         boolean anyNew = acceptor.learn(learned.items(), learner.decided(), effects);
         learner.advance(effects);
-        if (anyNew && learner.firstMissing() <= learned.decided()) {
+        if (anyNew && request.peer().isEmpty() && learner.firstMissing() <= learned.decided()) {
             requestMissing(from, effects);
         }
     }
@@ -165,6 +235,7 @@ final class CatchUp {
     void onSnapshotInstalled(NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
         long position = snapshot.position();
         origin.onInstalled(from);
+        request.end();
         track(snapshot);
         if (position > learner.decided()) {
             long promised = acceptor.promised();
@@ -193,6 +264,10 @@ final class CatchUp {
         keptLog.onContact(from, learn.first() - 1, clock.now());
         if (learn.first() <= acceptor.trimmed()) {
             offerSnapshot(from, learn.first(), effects);
+            return;
+        }
+        if (from.equals(loadingFor)) {
+            // An empty reply must not overtake the values, or they would count as lost.
             return;
         }
         List<Item> items = new ArrayList<>();

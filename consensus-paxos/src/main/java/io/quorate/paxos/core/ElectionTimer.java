@@ -37,7 +37,6 @@ final class ElectionTimer {
     private long probing;
     private Configuration probed;
     private long probeGrants;
-    private long probeEndsAt;
 
     ElectionTimer(NodeState node, KnownLeader leader, Support support, SplittableRandom random) {
         this.node = node;
@@ -72,9 +71,9 @@ final class ElectionTimer {
      * The number of upcoming ticks in which this timer has nothing to do, unless a message arrives.
      */
     long quietTicks() {
-        long end = probing == Ballot.NONE ? electionAt : probeEndsAt;
+
         long most = 2L * config.heartbeatTicks();
-        return Math.max(0, Math.min(most, end - clock.now() - 1));
+        return Math.max(0, Math.min(most, electionAt - clock.now() - 1));
     }
 
     /**
@@ -87,12 +86,9 @@ final class ElectionTimer {
             // Postpone the election: the candidate that this node has promised is waiting for that
             // promise to be synced, and a ballot of this node's own would wait for the same disk.
             electionAt++;
-        } else if (probing != Ballot.NONE) {
-            if (clock.now() >= probeEndsAt) {
-                restart();
-            }
         } else if (clock.now() >= electionAt) {
             if (!node.isVoter() || !node.mayLead()) {
+                probing = Ballot.NONE;
                 announcePosition(effects);
             } else if (support.isAllowed(node.self(), Ballot.NONE)) {
                 probe(effects);
@@ -102,13 +98,15 @@ final class ElectionTimer {
         return false;
     }
 
+    /** A repeated probe has the same ballot, so a reply counts however late it is. */
     private void probe(Effects<PaxosMessage> effects) {
         leader.forget();
+        restart();
         probing = nextBallot();
         probed = node.configurations().current();
         Quorums quorums = probed.quorums();
         probeGrants = quorums.bit(node.self());
-        probeEndsAt = clock.now() + Math.max(2, config.electionTicks() / 2);
+
         for (NodeId voter : quorums.voters()) {
             if (!voter.equals(node.self())) {
                 effects.send(voter, new Probe(probing, probed.version()));
@@ -119,6 +117,11 @@ final class ElectionTimer {
     private boolean isSupported() {
         return probed.quorums().canPrepare(probeGrants)
                 && support.isAllowed(node.self(), Ballot.NONE);
+    }
+
+    /** Lets the election timeout end with the next tick. */
+    void expire() {
+        electionAt = clock.now();
     }
 
     /** Called when this node promises a new ballot, its own or another's. */
@@ -133,7 +136,7 @@ final class ElectionTimer {
 
     /** The shortest election timeout at present, in ticks. */
     long timeoutTicks() {
-        return backoff.lengthen(config.electionTicks());
+        return backoff.lengthen(node.contactTicks());
     }
 
     /**
@@ -142,7 +145,7 @@ final class ElectionTimer {
      */
     void onPrepare() {
         if (leader.id().isEmpty()) {
-            candidateExpiresAt = clock.now() + config.electionTicks();
+            candidateExpiresAt = clock.now() + node.contactTicks();
             restart();
         }
     }
@@ -178,7 +181,7 @@ final class ElectionTimer {
             return false;
         }
         probeGrants |= probed.quorums().bit(from);
-        return isSupported();
+        return node.mayLead() && isSupported();
     }
 
     /**
@@ -203,7 +206,7 @@ final class ElectionTimer {
     void restart() {
         probing = Ballot.NONE;
         announcements = 0;
-        long drawn = (long) config.electionTicks() + random.nextInt(config.electionTicks() + 1);
+        long drawn = (long) node.contactTicks() + random.nextInt(node.contactTicks() + 1);
         electionAt =
                 clock.now() + backoff.lengthen(Priority.electionTicks(drawn, config.priority()));
     }
@@ -213,7 +216,7 @@ final class ElectionTimer {
      * phase 1 again. The delay is random, so that two leaders rarely act at the same moment.
      */
     long drawPause() {
-        int half = Math.max(1, config.electionTicks() / 2);
+        int half = Math.max(1, node.contactTicks() / 2);
         return (long) half + random.nextInt(half + 1);
     }
 }

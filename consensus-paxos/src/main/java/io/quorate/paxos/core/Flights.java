@@ -3,13 +3,12 @@ package io.quorate.paxos.core;
 import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.NodeId;
-import io.quorate.paxos.core.PaxosMessage.Accepted;
 import io.quorate.paxos.core.PaxosMessage.Range;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -85,18 +84,20 @@ final class Flights {
         }
     }
 
+    MissedProposals missedAt(NodeId voter) {
+        return missed.computeIfAbsent(voter, id -> new MissedProposals());
+    }
+
     /**
-     * Returns the values that a voter has evidently missed: it has not accepted them, although it
-     * has replied to a newer message. Returns up to {@code bytesMax} of them, and records them as
-     * resent after message {@code seq}; the caller must send them.
+     * Returns the values that a voter has evidently missed, up to {@code bytesMax} of them. Records
+     * them as resent after message {@code seq}; the caller must send them.
      */
-    List<Item> missedBy(NodeId voter, Accepted reply, long seq, long now, long bytesMax) {
+    List<Item> missedBy(NodeId voter, long seq, long now, long bytesMax) {
         long bit = quorums.bit(voter);
-        if (bit == 0 || reply.ranges().isEmpty()) {
+        if (bit == 0) {
             return List.of();
         }
-        MissedProposals found = missed.computeIfAbsent(voter, id -> new MissedProposals());
-        found.onAccepted(reply);
+        MissedProposals found = missedAt(voter);
         for (long slot = Math.max(open.first(), found.checkedUpTo() + 1);
                 slot < open.end();
                 slot++) {
@@ -128,36 +129,20 @@ final class Flights {
     }
 
     /**
-     * Returns, for each peer, the values that it has not accepted within {@code timeoutTicks}, up
-     * to {@code bytesMax}. Records them as resent; the caller must send them.
+     * What a voter has missed, if it has not accepted some open proposal within {@code
+     * timeoutTicks}. A learner fetches what it lacks by itself.
      */
-    Map<NodeId, List<Item>> overdue(Set<NodeId> peers, long now, int timeoutTicks, long bytesMax) {
-        Map<NodeId, List<Item>> overdue = new TreeMap<>();
-        Map<NodeId, Long> sizes = new TreeMap<>();
-        for (long slot = open.first(); slot < open.end(); slot++) {
+    Optional<MissedProposals> overdueAt(NodeId voter, long now, int timeoutTicks) {
+        long bit = quorums.bit(voter);
+        for (long slot = open.first(); bit != 0 && slot < open.end(); slot++) {
             Flight flight = open.at(slot);
-            if (flight.chosen || now - flight.sentAt < timeoutTicks) {
-                continue;
-            }
-            for (NodeId peer : peers) {
-                long before = sizes.getOrDefault(peer, 0L);
-                if (lacks(peer, flight) && before < bytesMax) {
-                    overdue.computeIfAbsent(peer, id -> new ArrayList<>()).add(flight.item);
-                    sizes.put(peer, before + flight.item.value().size());
-                    flight.sentAt = now;
-                }
+            if (!flight.chosen
+                    && (flight.acceptedBy & bit) == 0
+                    && now - flight.sentAt >= timeoutTicks) {
+                return Optional.of(missedAt(voter));
             }
         }
-        return overdue;
-    }
-
-    /**
-     * Whether a peer may lack a value. That is always so for a learner, whose acceptances are not
-     * counted.
-     */
-    private boolean lacks(NodeId peer, Flight flight) {
-        long bit = quorums.bit(peer);
-        return bit == 0 || (flight.acceptedBy & bit) == 0;
+        return Optional.empty();
     }
 
     // ---- counting ----

@@ -13,6 +13,7 @@ final class KnownLeader {
     private final NodeState node;
     private Optional<NodeId> id = Optional.empty();
     private long lastContact;
+    private long aliveTick;
     private @Nullable Leadership own;
 
     KnownLeader(NodeState node) {
@@ -42,11 +43,14 @@ final class KnownLeader {
     }
 
     /**
-     * Whether there is a leader that has sent a message within an election timeout, or this node
+     * Whether there is a leader that has shown to be alive within an election timeout, or this node
      * leads.
      */
     boolean isActive() {
-        return own != null || (id.isPresent() && silence() < node.config().electionTicks());
+        return own != null
+                || (id.isPresent()
+                        && node.clock().now() - Math.max(lastContact, aliveTick)
+                                < node.contactTicks());
     }
 
     /**
@@ -77,6 +81,11 @@ final class KnownLeader {
     void becomes(Leadership started) {
         id = Optional.of(node.self());
         own = started;
+    }
+
+    /** Records that the leader is alive, although its messages are late. */
+    void onAlive() {
+        aliveTick = node.clock().now();
     }
 
     /** Forgets the leader, because it has been silent for an election timeout. */

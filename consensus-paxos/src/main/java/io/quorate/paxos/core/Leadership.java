@@ -8,6 +8,8 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accepted;
 import io.quorate.paxos.core.PaxosMessage.Learned;
+import io.quorate.paxos.core.PaxosMessage.Prepare;
+import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.LeaderLease;
 import io.quorate.runtime.core.LeasePromise;
@@ -248,18 +250,21 @@ final class Leadership {
     }
 
     /**
-     * Accepts the unsent proposals at this node's own acceptor, and sends them to the peers. If
-     * there are none, sends a heartbeat if reads need one or the commit position has not been
-     * announced.
+     * Accepts the unsent proposals at this node's own acceptor, and sends them to the peers. Reads
+     * get a heartbeat of their own, whose reply waits for no sync. So does a commit position that
+     * no value announces.
      */
     void flush(Acceptor acceptor, Effects<PaxosMessage> effects) {
+        if (reads.needRound(broadcast.seq())) {
+            broadcast.send(committed(), effects);
+        }
         if (!unsent.isEmpty()) {
             List<Item> items = unsent;
             unsent = new ArrayList<>();
             List<Long> own = acceptor.acceptOwn(ballot, items, effects);
             flights.acceptedHere(own, acceptor.newestLsn());
             broadcast.send(items, committed(), flights, effects);
-        } else if (reads.needRound(broadcast.seq()) || !broadcast.hasAnnounced(committed())) {
+        } else if (!broadcast.hasAnnounced(committed())) {
             broadcast.send(committed(), effects);
         }
     }
@@ -268,10 +273,26 @@ final class Leadership {
         broadcast.send(committed(), effects);
     }
 
-    /** Resends values to each peer that has not accepted them within {@code timeoutTicks}. */
-    void resend(long now, int timeoutTicks, Effects<PaxosMessage> effects) {
-        flights.overdue(peers.ids(), now, timeoutTicks, config.batchBytes())
-                .forEach((peer, items) -> broadcast.sendAgain(peer, items, committed(), effects));
+    /**
+     * Probes each voter that has not accepted a value within {@code timeoutTicks}; see {@link
+     * MissedProposals}. Call it right after a heartbeat.
+     */
+    void probe(long now, int timeoutTicks, Effects<PaxosMessage> effects) {
+        for (NodeId peer : peers.ids()) {
+            flights.overdueAt(peer, now, timeoutTicks)
+                    .filter(missed -> missed.isProbeDue(now))
+                    .ifPresent(
+                            missed ->
+                                    effects.send(
+                                            peer,
+                                            new Prepare(
+                                                    ballot,
+                                                    missed.probe(
+                                                            nextSlot + config.window(),
+                                                            broadcast.seq(),
+                                                            now,
+                                                            timeoutTicks))));
+        }
     }
 
     // ---- replies ----
@@ -290,9 +311,22 @@ final class Leadership {
                 ballot);
         peers.onAccepted(from, message, leasePromise.isMetBy(message.promiseMillis()), now);
         flights.accepted(from, message.ranges(), acceptor);
-        List<Item> missed =
-                flights.missedBy(from, message, broadcast.seq(), now, config.batchBytes());
-        broadcast.sendAgain(from, missed, committed(), effects);
+        if (!message.ranges().isEmpty()) {
+            flights.missedAt(from).onAccepted(message);
+            resendMissed(from, now, effects);
+        }
+    }
+
+    /** Sends a voter the values that its answer to a probe shows to be lost. */
+    void onPromise(NodeId from, Promise promise, long now, Effects<PaxosMessage> effects) {
+        if (flights.missedAt(from).onAnswer(promise.from())) {
+            resendMissed(from, now, effects);
+        }
+    }
+
+    private void resendMissed(NodeId voter, long now, Effects<PaxosMessage> effects) {
+        List<Item> missed = flights.missedBy(voter, broadcast.seq(), now, config.batchBytes());
+        broadcast.sendAgain(voter, missed, committed(), effects);
     }
 
     /** Counts this node's own acceptances that have become durable. */
@@ -314,6 +348,11 @@ final class Leadership {
     /** Whether an accept quorum has replied within the last {@code ticks}. */
     boolean reachesQuorum(long now, long ticks) {
         return quorums.canAccept(peers.inContact(configuration, now, ticks));
+    }
+
+    /** Whether an accept quorum has shown to be alive within the last {@code ticks}. */
+    boolean isQuorumAlive(long now, long ticks) {
+        return quorums.canAccept(peers.alive(configuration, now, ticks));
     }
 
     /**

@@ -64,7 +64,11 @@ final class LeadershipTransfer {
             effects.refuse(id, new ConsensusError.Overloaded("transfers of leadership", 1));
         } else {
             leading.endLeases(effects);
-            running = new Running(id, target, node.clock().now() + timeoutTicks);
+            running =
+                    new Running(
+                            id,
+                            target,
+                            node.clock().now() + timeoutTicks + 3L * node.clock().roundTripTicks());
             sentLeadNow = false;
         }
     }
@@ -74,7 +78,13 @@ final class LeadershipTransfer {
      */
     void begin(NodeId target) {
         check(running == null, "every request is answered: a transfer would be forgotten");
-        running = new Running(null, target, node.clock().now() + node.config().electionTicks());
+        running =
+                new Running(
+                        null,
+                        target,
+                        node.clock().now()
+                                + node.contactTicks()
+                                + 2L * node.clock().roundTripTicks());
         sentLeadNow = false;
     }
 

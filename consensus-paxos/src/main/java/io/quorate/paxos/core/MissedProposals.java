@@ -8,33 +8,45 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The proposals that one voter has apparently missed, since it has accepted later ones.
+ * The proposals that one voter has missed, as its later replies show.
  *
  * <p>A voter confirms proposals in the order of their arrival. So on a link that preserves order,
  * one newer confirmation proves a loss. On a link that reorders, a proposal that seemed lost may
  * still arrive. So a proposal is resent only after the voter has acknowledged a certain number of
  * newer messages, and that number doubles each time a resend turns out to be unnecessary.
+ *
+ * <p>If no confirmation comes at all, the leader sends a probe: a {@code Prepare} of its own
+ * ballot, for slots that it has not proposed. The {@code Promise} waits for the same syncs as the
+ * confirmations, so it follows those of all earlier messages. A timeout alone resends nothing.
  */
 final class MissedProposals {
 
-    /**
-     * The maximum number of times that a slot is resent because the voter has confirmed later
-     * slots. After that, only a timeout resends the slot.
-     */
-    static final int TIMES_MAX = 3;
+    /** How often the interval between probes doubles while the voter confirms nothing. */
+    private static final int DOUBLINGS_MAX = 4;
 
     static final int REORDERING_MAX = 64;
 
     /**
-     * The sequence number of the message that last carried a slot, and how many times the slot was
-     * resent.
+     * The sequence number of the message that last carried a slot, and whether that was a resend.
      */
-    private record Missing(long seq, int times) {}
+    private record Missing(long seq, boolean wasResent) {}
 
     private final TreeMap<Long, Missing> missing = new TreeMap<>();
     private long checkedUpTo;
     private long ackedSeq;
     private int reordering = 1;
+
+    /** The first slot that the newest probe asks for, which identifies its answer. */
+    private long probeSlot;
+
+    /** The message before the unanswered probe; 0 if there is none. */
+    private long probeSeq;
+
+    /** The messages up to this one came before a probe that was answered. */
+    private long probedSeq;
+
+    private int backoff;
+    private long nextProbeTick;
 
     /**
      * Processes the voter's confirmation of one or more slots, which then do not count as missed. A
@@ -42,10 +54,12 @@ final class MissedProposals {
      */
     void onAccepted(Accepted reply) {
         ackedSeq = Math.max(ackedSeq, reply.seq());
+        backoff = 0;
+        nextProbeTick = 0;
         for (Range range : reply.ranges()) {
             Map<Long, Missing> found = missing.subMap(range.first(), true, range.last(), true);
             for (Missing slot : found.values()) {
-                if (slot.times > 0 && reply.seq() < slot.seq) {
+                if (slot.wasResent && reply.seq() < slot.seq) {
                     reordering = Math.min(2 * reordering, REORDERING_MAX);
                     break;
                 }
@@ -56,7 +70,36 @@ final class MissedProposals {
 
     /** The sequence number up to which each message is either acknowledged or considered lost. */
     long settled() {
-        return ackedSeq - reordering;
+        return Math.max(ackedSeq - reordering, probedSeq);
+    }
+
+    boolean isProbeDue(long now) {
+        return now >= nextProbeTick;
+    }
+
+    /**
+     * Records a probe that follows message {@code seq}, and returns the slot to ask for, from
+     * {@code unproposed} on. A probe without an answer is repeated as it was.
+     */
+    long probe(long unproposed, long seq, long now, int intervalTicks) {
+        if (probeSeq == 0) {
+            probeSlot = Math.max(probeSlot + 1, unproposed);
+            probeSeq = seq;
+        }
+        nextProbeTick = now + ((long) intervalTicks << backoff);
+        backoff = Math.min(backoff + 1, DOUBLINGS_MAX);
+        return probeSlot;
+    }
+
+    /** Returns whether a promise for the slots from {@code slot} on answers the open probe. */
+    boolean onAnswer(long slot) {
+        if (probeSeq == 0 || slot != probeSlot) {
+            return false;
+        }
+        // A value that was resent after the probe is recorded with the number probeSeq too.
+        probedSeq = probeSeq - 1;
+        probeSeq = 0;
+        return true;
     }
 
     /** The highest slot that was passed to {@link #check}. */
@@ -71,7 +114,7 @@ final class MissedProposals {
     void check(long slot, long seq, boolean isMissing) {
         checkedUpTo = slot;
         if (isMissing) {
-            missing.put(slot, new Missing(seq, 0));
+            missing.put(slot, new Missing(seq, false));
         }
     }
 
@@ -95,10 +138,7 @@ final class MissedProposals {
      * resend.
      */
     void sentAgain(long slot, long seq) {
-        missing.computeIfPresent(
-                slot,
-                (key, last) ->
-                        last.times + 1 < TIMES_MAX ? new Missing(seq, last.times + 1) : null);
+        missing.replace(slot, new Missing(seq, true));
     }
 
     /** Stops tracking a slot, because it is chosen. */

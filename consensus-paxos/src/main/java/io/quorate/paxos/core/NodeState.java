@@ -15,6 +15,14 @@ record NodeState(
         Learner learner,
         Configurations configurations) {
 
+    /**
+     * The shortest election timeout over the present links, which is also the longest silence of a
+     * peer that counts as in contact.
+     */
+    int contactTicks() {
+        return config.electionTicks() + clock.roundTripTicks();
+    }
+
     /** Whether this node seeks and accepts leadership, if it votes. */
     boolean mayLead() {
         return Priority.mayLead(config.priority())

@@ -167,7 +167,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public int electionTicks() {
-        return node.config().electionTicks();
+        return node.contactTicks();
     }
 
     @Override
@@ -191,7 +191,30 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public void onReceived(NodeId from, PaxosMessage message, Effects<PaxosMessage> effects) {
+        catchUp.onContact(from);
         message.dispatch(receiver, from, effects);
+    }
+
+    @Override
+    public void onRoundTrip(int ticks, Effects<PaxosMessage> effects) {
+        node.clock().onRoundTrip(ticks);
+    }
+
+    @Override
+    public void onPeerAlive(NodeId peer, Effects<PaxosMessage> effects) {
+        catchUp.onContact(peer);
+        roles.onPeerAlive(peer);
+    }
+
+    @Override
+    public void onLeaderDown(Effects<PaxosMessage> effects) {
+        leader.id().ifPresent(catchUp::onPeerDown);
+        roles.onLeaderDown(effects);
+    }
+
+    @Override
+    public void onCampaign(int round, Effects<PaxosMessage> effects) {
+        roles.onCampaign(round);
     }
 
     @Override

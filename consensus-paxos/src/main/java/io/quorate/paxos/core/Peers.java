@@ -28,6 +28,10 @@ final class Peers {
         private long boundSeq;
 
         private long lastContact;
+
+        /** When the peer was last reported to be alive, without a reply. */
+        private long aliveTick;
+
         private long decided;
         private boolean neverLeads;
 
@@ -102,6 +106,21 @@ final class Peers {
     /** The bit mask of this node and of the voters that replied within the last {@code ticks}. */
     long inContact(Configuration configuration, long now, long ticks) {
         return mask(configuration, true, peer -> now - peer.lastContact <= ticks);
+    }
+
+    void onAlive(NodeId peer, long now) {
+        Progress progress = peers.get(peer);
+        if (progress != null) {
+            progress.aliveTick = now;
+        }
+    }
+
+    /** As {@link #inContact}, and also with the voters that were reported to be alive. */
+    long alive(Configuration configuration, long now, long ticks) {
+        return mask(
+                configuration,
+                true,
+                peer -> now - Math.max(peer.lastContact, peer.aliveTick) <= ticks);
     }
 
     /**

@@ -6,7 +6,10 @@ import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Fetch;
 import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.paxos.core.PaxosMessage.Values;
+import io.quorate.paxos.core.PaxosMessage.Wanted;
 import io.quorate.runtime.Effects;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +38,12 @@ final class PreparePhase {
     }
 
     private final NodeState node;
+    private final ValueRequest request;
     private @Nullable Candidate running;
 
     PreparePhase(NodeState node) {
         this.node = node;
+        this.request = new ValueRequest(node);
     }
 
     /** The attempt at phase 1 that is in progress, if any. */
@@ -94,6 +99,7 @@ final class PreparePhase {
 
     void end() {
         running = null;
+        request.end();
     }
 
     void onPromise(NodeId from, Promise promise, Effects<PaxosMessage> effects) {
@@ -108,12 +114,19 @@ final class PreparePhase {
      *
      * @return whether the running attempt at phase 1 lacked any of them
      */
-    boolean onValues(Values values) {
+    boolean onValues(NodeId from, Values values) {
         Candidate candidate = running;
         if (candidate == null || !candidate.isPrepared() || values.ballot() != candidate.ballot()) {
             return false;
         }
-        return candidate.add(values.items());
+        if (values.items().isEmpty() && request.onEmptyReply(from)) {
+            candidate.changeHolders();
+        }
+        boolean anyNew = candidate.add(values.items());
+        if (anyNew) {
+            request.end();
+        }
+        return anyNew;
     }
 
     /**
@@ -174,24 +187,29 @@ final class PreparePhase {
                         newest,
                         node.self());
         running = next;
+        request.end();
         next.sendPrepare(true, effects);
         return next;
     }
 
-    /** Requests the values that phase 1 still lacks from the nodes that have them. */
+    /**
+     * Requests values that phase 1 still lacks from one node that has them, unless a request is
+     * open.
+     */
     void fetch(Effects<PaxosMessage> effects) {
         Candidate candidate = running;
-        if (candidate == null) {
+        if (candidate == null || request.peer().isPresent()) {
             return;
         }
-        candidate
-                .missing(node.acceptor())
-                .forEach(
-                        (holder, wanted) -> {
-                            if (!holder.equals(node.self())) {
-                                effects.send(holder, new Fetch(candidate.ballot(), wanted));
-                            }
-                        });
+        for (Map.Entry<NodeId, List<Wanted>> missing :
+                candidate.missing(node.acceptor()).entrySet()) {
+            if (!missing.getKey().equals(node.self())) {
+                request.onSent(missing.getKey(), 1);
+                effects.send(missing.getKey(), new Fetch(candidate.ballot(), missing.getValue()));
+                return;
+            }
+        }
+        candidate.changeHolders();
     }
 
     /**
@@ -220,10 +238,18 @@ final class PreparePhase {
         if (ticks % Math.max(2, node.config().heartbeatTicks()) == 0) {
             candidate.sendPrepare(false, effects);
             if (candidate.isPrepared()) {
-                candidate.changeHolders();
                 fetch(effects);
             }
         }
+        request.peer().ifPresent(holder -> await(holder, candidate, effects));
         return true;
+    }
+
+    private void await(NodeId holder, Candidate candidate, Effects<PaxosMessage> effects) {
+        switch (request.onTick()) {
+            case WAIT -> {}
+            case PROBE -> effects.send(holder, new Fetch(candidate.ballot(), List.of()));
+            case GIVE_UP -> candidate.changeHolders();
+        }
     }
 }

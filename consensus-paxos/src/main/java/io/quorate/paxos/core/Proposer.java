@@ -65,12 +65,11 @@ final class Proposer {
     // ---- whether it can continue ----
 
     /**
-     * Whether an accept quorum is in contact. Always true while a chosen configuration is taking
-     * effect.
+     * Whether an accept quorum is alive. Always true while a chosen configuration is taking effect.
      */
     boolean reachesQuorum(long timeoutTicks) {
         return leadership.chosenNext().isPresent()
-                || leadership.reachesQuorum(node.clock().now(), timeoutTicks);
+                || leadership.isQuorumAlive(node.clock().now(), timeoutTicks);
     }
 
     /**
@@ -82,7 +81,7 @@ final class Proposer {
             return false;
         }
         prepareAgainAt = 0;
-        return leadership.reachesQuorum(node.clock().now(), node.config().electionTicks() / 2);
+        return leadership.reachesQuorum(node.clock().now(), node.contactTicks() / 2);
     }
 
     /**
@@ -156,7 +155,7 @@ final class Proposer {
         int heartbeat = pace.intervalTicks(now);
         if (now % heartbeat == 0) {
             leadership.heartbeat(effects);
-            leadership.resend(now, heartbeat, effects);
+            leadership.probe(now, heartbeat + node.clock().roundTripTicks(), effects);
             leadership.sendConfiguration(node.acceptor(), effects);
             transfer.resendLeadNow(leadership.ballot(), effects);
         }
@@ -199,7 +198,7 @@ final class Proposer {
      */
     private void leave(long now, Effects<PaxosMessage> effects) {
         if (leaveAt == 0) {
-            leaveAt = now + 4L * node.config().electionTicks();
+            leaveAt = now + 4L * node.contactTicks();
         } else if (now < leaveAt && now % node.config().heartbeatTicks() == 0) {
             sentLeadNow = false;
             transferToSuccessor(effects);
@@ -218,7 +217,7 @@ final class Proposer {
         leadership.endLeases(effects);
         leadership
                 .peers()
-                .successor(chosen, node.clock().now(), node.config().electionTicks())
+                .successor(chosen, node.clock().now(), node.contactTicks())
                 .ifPresent(
                         id -> {
                             sentLeadNow = true;

@@ -76,7 +76,7 @@ final class Reads {
         if (leading != null) {
             leading.reads().add(new ReadRounds.Reader(id, Optional.empty(), bootId));
         } else if (leader.id().isPresent() && leader.isActive()) {
-            peerReads.askedLeader(id, clock.now() + 2L * config.electionTicks());
+            peerReads.askedLeader(id, clock.now() + 2L * node.contactTicks());
             effects.send(leader.id().get(), new ReadIndex(bootId, id));
         } else {
             effects.refuse(id, leader.notLeader());
@@ -118,7 +118,8 @@ final class Reads {
     private void readFromQuorum(long id, Effects<PaxosMessage> effects) {
         Configuration current = node.configurations().current();
         Quorums quorums = current.quorums();
-        peerReads.askedQuorum(id, clock.now() + config.electionTicks(), current);
+        peerReads.askedQuorum(
+                id, clock.now() + node.contactTicks() + clock.roundTripTicks(), current);
         for (NodeId voter : quorums.voters()) {
             if (!voter.equals(node.self())) {
                 effects.send(voter, new QuorumRead(bootId, id));

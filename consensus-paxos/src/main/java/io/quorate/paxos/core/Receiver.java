@@ -60,7 +60,7 @@ record Receiver(
 
     @Override
     public void onValues(NodeId from, Values values, Effects<PaxosMessage> effects) {
-        roles.onValues(values, effects);
+        roles.onValues(from, values, effects);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.quorate.paxos.core.PaxosMessage.Values;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.HeartbeatPace;
 import io.quorate.runtime.core.LeasePromise;
+import io.quorate.runtime.core.Priority;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -234,6 +235,29 @@ final class Roles {
         return proposer != null ? proposer.quietTicks() : timer.quietTicks();
     }
 
+    // ---- hints of the host ----
+
+    void onPeerAlive(NodeId peer) {
+        if (proposer != null) {
+            proposer.leadership().peers().onAlive(peer, node.clock().now());
+        } else {
+            leader.onAlive();
+            timer.restart();
+        }
+    }
+
+    void onLeaderDown(Effects<PaxosMessage> effects) {
+        if (proposer == null) {
+            stepDown("has no connection to its leader", effects);
+        }
+    }
+
+    void onCampaign(int round) {
+        if (leader.id().isEmpty() && Priority.takesTurn(round, node.config().priority())) {
+            timer.expire();
+        }
+    }
+
     // ---- messages ----
 
     void onProbeReply(NodeId from, ProbeReply reply, Effects<PaxosMessage> effects) {
@@ -243,12 +267,15 @@ final class Roles {
     }
 
     void onPromise(NodeId from, Promise promise, Effects<PaxosMessage> effects) {
+        if (proposer != null && promise.ballot() == proposer.leadership().ballot()) {
+            proposer.leadership().onPromise(from, promise, node.clock().now(), effects);
+        }
         preparing.onPromise(from, promise, effects);
         leadIfPrepared(effects);
     }
 
-    void onValues(Values values, Effects<PaxosMessage> effects) {
-        if (preparing.onValues(values)) {
+    void onValues(NodeId from, Values values, Effects<PaxosMessage> effects) {
+        if (preparing.onValues(from, values)) {
             leadIfPrepared(effects);
             preparing.fetch(effects);
         }

@@ -8,11 +8,17 @@ import static io.quorate.paxos.core.Vectors.item;
 import static io.quorate.paxos.core.Vectors.proposed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.paxos.core.PaxosMessage.Accepted;
 import io.quorate.paxos.core.PaxosMessage.Learn;
+import io.quorate.paxos.core.PaxosMessage.Learned;
+import io.quorate.paxos.core.PaxosMessage.Prepare;
+import io.quorate.paxos.core.PaxosMessage.Probe;
+import io.quorate.paxos.core.PaxosMessage.ProbeReply;
+import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.paxos.core.PaxosMessage.Range;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,8 +48,83 @@ class PaxosHolesTest {
         assertThat(bench.core.acceptor().slots().get(2).chosen).isFalse();
         assertThat(bench.decided).containsOnlyKeys(1L);
         bench.take();
-        bench.tick(4);
-        assertThat(proposed(bench, N2)).extracting(Item::slot).containsOnly(2L);
+        answerProbe(bench, nextProbe(bench));
+        assertThat(sentTo(bench, N2)).containsOnly(2L);
+    }
+
+    /** Lets time pass until node 2 is probed, in which no value may be sent. */
+    private static Prepare nextProbe(Bench bench) {
+        for (int i = 0; i < 200; i++) {
+            bench.core.onPeerAlive(N2, bench);
+            for (Bench.Sent sent : bench.tick(1).take()) {
+                if (sent.message() instanceof Accept accept) {
+                    assertThat(accept.items()).isEmpty();
+                } else if (sent.to().equals(N2) && sent.message() instanceof Prepare probe) {
+                    return probe;
+                }
+            }
+        }
+        throw new AssertionError("no probe");
+    }
+
+    private static void answerProbe(Bench bench, Prepare probe) {
+        bench.receive(
+                N2, new Promise(probe.ballot(), probe.from(), 0, 0, 0, Bytes.EMPTY, List.of()));
+    }
+
+    @Test
+    void aSilentVoterGetsOnlyProbesAndEverFewer() {
+        Bench bench = Bench.of(3);
+        leadWith(bench, 1);
+        List<Long> waits = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            long before = bench.core.now();
+            nextProbe(bench);
+            waits.add(bench.core.now() - before);
+        }
+        assertThat(waits.get(3)).isEqualTo(2 * waits.get(2)).isEqualTo(4 * waits.get(1));
+    }
+
+    @Test
+    void theAnswerToAProbeResendsOnce() {
+        Bench bench = Bench.of(3);
+        leadWith(bench, 1);
+        Prepare first = nextProbe(bench);
+        answerProbe(bench, first);
+        assertThat(sentTo(bench, N2)).contains(2L);
+        Prepare second = nextProbe(bench);
+        answerProbe(bench, first);
+        assertThat(sentTo(bench, N2)).as("after a copy of the old answer").isEmpty();
+        answerProbe(bench, second);
+        assertThat(sentTo(bench, N2)).contains(2L);
+    }
+
+    @Test
+    void aMissingValueIsRequestedAgainOnlyOnceAProbeHasOvertakenIt() {
+        Bench bench = Bench.of(3);
+        bench.receive(N2, new Accept(B2, 1, 0, 5, List.of())).take();
+        List<Learn> requests = new ArrayList<>();
+        for (int seq = 2; seq < 50; seq++) {
+            requests.addAll(
+                    bench.receive(N2, new Accept(B2, seq, 0, 5, List.of()))
+                            .tick(1)
+                            .take(Learn.class));
+        }
+        assertThat(requests.get(0)).isEqualTo(new Learn(1, 5));
+        assertThat(requests.subList(1, requests.size()))
+                .hasSizeBetween(2, 5)
+                .containsOnly(new Learn(1, 0));
+        assertThat(bench.receive(N2, new Learned(List.of(), 5)).tick(3).take(Learn.class))
+                .containsExactly(new Learn(1, 5));
+    }
+
+    @Test
+    void aGrantCountsHoweverLateItComes() {
+        Bench bench = Bench.of(3);
+        Probe probe = bench.tick(2 * bench.core.electionTicks()).take(Probe.class).get(0);
+        bench.tick(bench.core.electionTicks() - 1).take();
+        bench.receive(N2, new ProbeReply(probe.ballot(), true, 0, 0)).sync();
+        assertThat(bench.take(Prepare.class)).isNotEmpty();
     }
 
     /**
@@ -97,18 +178,6 @@ class PaxosHolesTest {
         long ballot = bench.core.acceptor().promised();
         bench.receive(N2, new Accepted(ballot, seq + 9, List.of(), 0));
         assertThat(sentTo(bench, N2)).isEmpty();
-    }
-
-    @Test
-    void aHoleThatShowsAgainAndAgainIsNotSentForEver() {
-        Bench bench = Bench.of(5);
-        long seq = leadWith(bench, 2);
-        List<Long> sent = new ArrayList<>();
-        for (int answer = 1; answer <= 10; answer++) {
-            accepts(bench, seq + answer, 3);
-            sent.addAll(sentTo(bench, N2));
-        }
-        assertThat(sent).filteredOn(slot -> slot == 2).hasSize(MissedProposals.TIMES_MAX);
     }
 
     @Test
