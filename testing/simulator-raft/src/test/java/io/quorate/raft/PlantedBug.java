@@ -101,11 +101,9 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
             bug("entries that replace others count as durable at once", "RaftLog")
                     .was("durableIndex = Math.min(durableIndex, index - 1);")
                     .is(""),
-            bug("what is not durable here is applied", "Decisions")
-                    .was(
-                            "long limit = Math.min(commitIndex, log.durableIndex());"
-                                    + " while (handed < limit")
-                    .is("long limit = commitIndex; while (handed < limit"),
+            bug("a follower applies what is not durable", "Decisions")
+                    .was("log.durableIndex() >= leadingFrom")
+                    .is("true"),
             bug("a new beginning of the log is not written", "RaftLog")
                     .was("journal.write(Records.beginning(index, term), effects)")
                     .is("journal.newestLsn()"),

@@ -207,6 +207,31 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
+    public int electionTicks() {
+        return core.electionTicks();
+    }
+
+    @Override
+    public void onRoundTrip(int ticks, Effects<PaxosMessage> effects) {
+        core.onRoundTrip(ticks, effects);
+    }
+
+    @Override
+    public void onPeerAlive(NodeId peer, Effects<PaxosMessage> effects) {
+        core.onPeerAlive(peer, effects);
+    }
+
+    @Override
+    public void onLeaderDown(Effects<PaxosMessage> effects) {
+        core.onLeaderDown(effects);
+    }
+
+    @Override
+    public void onCampaign(int round, Effects<PaxosMessage> effects) {
+        core.onCampaign(round, effects);
+    }
+
+    @Override
     public void checkInvariants() {
         core.checkInvariants();
     }

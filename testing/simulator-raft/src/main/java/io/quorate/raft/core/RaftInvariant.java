@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The properties of figure 3 of the Raft paper, checked across all nodes of a world.
  *
  * <ul>
- *   <li>Election Safety: a term has one leader.
+ *   <li>Election Safety: a term has one leader, whose votes were durable when it counted them.
  *   <li>Leader Append-Only: a leader never truncates its log.
  *   <li>Log Matching: an entry of one index and term is the same everywhere, and so is the one
  *       before it.
@@ -54,6 +54,10 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
     private final Map<Long, Committed> committedEntries = new HashMap<>();
     private final TreeMap<Long, Bytes> configurations = new TreeMap<>();
     private final Map<NodeId, Seen> seen = new HashMap<>();
+
+    /** For each node, the newest term in which no crash lets it vote anew. */
+    private final Map<NodeId, Long> votedTerms = new HashMap<>();
+
     private long highestCommit;
     private long steps;
 
@@ -75,6 +79,8 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         if (changed) {
             checkEntries(core, Math.min(before.last, log.lastIndex()) - 8);
         }
+        boolean hasVoted = core.votedFor().isPresent() && core.terms().isDurable();
+        votedTerms.merge(stepped, hasVoted ? core.term() : core.term() - 1, Math::max);
         checkLeader(stepped, core, before);
         checkMatches(core, cluster);
         checkReplies(core, cluster);
@@ -116,6 +122,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
             throw broken(
                     "election safety: nodes " + other + " and " + node + " lead " + core.term());
         }
+        checkVotes(node, core);
         for (long index = log.baseIndex() + 1; index <= highestCommit; index++) {
             Committed committed = committedAt(index);
             boolean has = index <= log.lastIndex() && log.term(index) == committed.term();
@@ -128,6 +135,22 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
                                 + ", which was committed in term "
                                 + committed.inTerm());
             }
+        }
+    }
+
+    private void checkVotes(NodeId leader, RaftNode core) {
+        if (!core.configuration()
+                .quorum()
+                .isReachedBy(
+                        voter ->
+                                voter.equals(leader)
+                                        || votedTerms.getOrDefault(voter, 0L) >= core.term())) {
+            throw broken(
+                    "election safety: node "
+                            + leader
+                            + " leads "
+                            + core.term()
+                            + " by votes that are not durable");
         }
     }
 

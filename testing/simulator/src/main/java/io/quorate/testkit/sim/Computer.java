@@ -132,6 +132,14 @@ public abstract class Computer {
                 ComputerProcess process = process();
                 return process != null && process.receive(channel, envelope, presented);
             }
+
+            @Override
+            public void onPeerDown(int peer) {
+                ComputerProcess process = process();
+                if (process != null) {
+                    process.onPeerDown(peer);
+                }
+            }
         };
     }
 }

@@ -84,6 +84,10 @@ public abstract class ComputerProcess {
         transport.dropIf(condition);
     }
 
+    final void onPeerDown(int machine) {
+        transport.onPeerDown(machine);
+    }
+
     /** The random stream of this process, from which its parts split their own. */
     public final SimRandom random() {
         return random;
@@ -169,6 +173,9 @@ public abstract class ComputerProcess {
     /** Ends the process, without counting that as a crash. */
     protected final void end(CrashMode mode) {
         dead = true;
+        if (world.links != null) {
+            world.links.onProcessEnded(computer.index());
+        }
         onEnded(mode);
     }
 

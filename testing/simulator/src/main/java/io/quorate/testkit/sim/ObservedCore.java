@@ -91,6 +91,11 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     }
 
     @Override
+    public int electionTicks() {
+        return core.electionTicks();
+    }
+
+    @Override
     public void checkInvariants() {
         try {
             core.checkInvariants();

@@ -1,18 +1,12 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
-import io.quorate.api.ProposalResult;
-import java.time.Duration;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Puts a cluster that has converged into the situation of a {@link RecoveryRule}, and checks it.
  */
 final class RecoveryCheck {
 
-    private static final long STEP_NANOS = 1_000_000;
     private static final long SECOND_NANOS = 1_000_000_000;
 
     /** How many writes are in flight while a backlog is built. */
@@ -21,13 +15,13 @@ final class RecoveryCheck {
     private final SimCluster cluster;
     private final World world;
     private final Oracle oracle;
-    private int outstanding;
-    private boolean isLoaded;
+    private final CheckLoad load;
 
     RecoveryCheck(SimCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world();
         this.oracle = cluster.oracle();
+        this.load = new CheckLoad(cluster);
     }
 
     void check(RecoveryRule rule) {
@@ -43,16 +37,18 @@ final class RecoveryCheck {
     private void check(RecoveryRule.Backlog rule) {
         cluster.nodes().forEach(SimNode::stopFlushingState);
         long target = oracle.size() + rule.commands();
-        await(
+        load.await(
                 "the backlog is not decided",
                 cluster.options().convergence(),
                 () -> {
-                    for (long i = Math.min(OUTSTANDING_MAX, target - oracle.size()) - outstanding;
+                    for (long i =
+                                    Math.min(OUTSTANDING_MAX, target - oracle.size())
+                                            - load.outstanding();
                             i > 0;
                             i--) {
-                        write();
+                        load.write(Integer.BYTES);
                     }
-                    return oracle.size() >= target && outstanding == 0;
+                    return oracle.size() >= target && load.outstanding() == 0;
                 });
         cluster.network().slowDown(rule.latency().toNanos());
         for (SimNode node : cluster.nodes()) {
@@ -63,20 +59,20 @@ final class RecoveryCheck {
             }
         }
         long before = oracle.size();
-        load(SECOND_NANOS / 100);
-        await(
+        load.start(SECOND_NANOS / 100);
+        load.await(
                 "no command is decided after all nodes were killed with "
                         + rule.commands()
                         + " commands to recover",
                 rule.limit(),
                 () -> oracle.lastCommand() > before);
-        isLoaded = false;
+        load.stop();
     }
 
     private void check(RecoveryRule.SlowInstall rule) {
         SimNode follower =
                 cluster.nodes().stream()
-                        .filter(node -> node.process() != leader())
+                        .filter(node -> node.process() != load.leader())
                         .findFirst()
                         .orElseThrow();
         follower.slowDownInstalls(rule.install().toNanos());
@@ -84,10 +80,10 @@ final class RecoveryCheck {
             cluster.network().cut(follower.index(), other.index(), true);
             cluster.network().cut(other.index(), follower.index(), true);
         }
-        load(SECOND_NANOS / rule.writesPerSecond());
+        load.start(SECOND_NANOS / rule.writesPerSecond());
         for (int i = 0; i < 2; i++) {
             long missed = oracle.size();
-            await(
+            load.await(
                     "no snapshot is taken",
                     cluster.options().convergence(),
                     () ->
@@ -96,7 +92,7 @@ final class RecoveryCheck {
                                             node -> node == follower || snapshotOf(node) > missed));
         }
         cluster.network().heal();
-        await(
+        load.await(
                 "node "
                         + follower.id()
                         + ", whose install takes "
@@ -104,39 +100,39 @@ final class RecoveryCheck {
                         + " s, has not caught up under load",
                 rule.limit(),
                 () -> positionOf(follower) >= oracle.lastCommand());
-        isLoaded = false;
+        load.stop();
     }
 
     private void check(RecoveryRule.Hang rule) {
-        await("no node leads", cluster.options().convergence(), () -> leader() != null);
-        SimProcess hung = leader();
+        load.await("no node leads", cluster.options().convergence(), () -> load.leader() != null);
+        SimProcess hung = load.leader();
         long end = world.timeline.now() + rule.hang().toNanos();
         cluster.nodes().stream()
                 .filter(node -> rule.isEverywhere() || node.process() == hung)
                 .forEach(node -> node.hangUntil(end));
-        load(SECOND_NANOS / 100);
+        load.start(SECOND_NANOS / 100);
         if (!rule.isEverywhere()) {
-            await(
+            load.await(
                     "a leader whose state machine hangs is not replaced",
                     rule.limit(),
-                    () -> leader() != null && leader() != hung);
+                    () -> load.leader() != null && load.leader() != hung);
         }
-        SimProcess leader = leader();
-        await(
+        SimProcess leader = load.leader();
+        load.await(
                 "the hang does not end",
                 rule.hang(),
                 () -> {
-                    if (leader() != leader) {
+                    if (load.leader() != leader) {
                         world.fail("leadership moves in vain during a hang" + cluster.describe());
                     }
                     return world.timeline.now() >= end;
                 });
         long decided = oracle.lastCommand();
-        await(
+        load.await(
                 "the nodes have not caught up after a hang",
                 rule.limit(),
                 () -> cluster.nodes().stream().allMatch(node -> positionOf(node) > decided));
-        isLoaded = false;
+        load.stop();
     }
 
     private static long snapshotOf(SimNode node) {
@@ -147,61 +143,5 @@ final class RecoveryCheck {
     private static long positionOf(SimNode node) {
         SimProcess process = node.process();
         return process == null ? 0 : process.machineState().position();
-    }
-
-    private void await(String broken, Duration limit, BooleanSupplier isDone) {
-        long deadline = world.timeline.now() + limit.toNanos();
-        while (!world.isBroken() && !isDone.getAsBoolean()) {
-            if (world.timeline.now() >= deadline) {
-                world.fail(broken + " within " + limit.toMillis() + " ms" + cluster.describe());
-            }
-            world.runUntil(world.timeline.now() + STEP_NANOS);
-        }
-    }
-
-    private void load(long intervalNanos) {
-        isLoaded = true;
-        writeEvery(intervalNanos);
-    }
-
-    private void writeEvery(long intervalNanos) {
-        if (isLoaded) {
-            write();
-            world.timeline.after(intervalNanos, () -> writeEvery(intervalNanos));
-        }
-    }
-
-    private @Nullable SimProcess leader() {
-        for (SimNode node : cluster.nodes()) {
-            ConsensusEngine engine = node.engine();
-            if (engine != null && engine.status().leading()) {
-                return node.process();
-            }
-        }
-        return null;
-    }
-
-    /** Proposes a command at the leader, if there is one. The oracle checks its outcome. */
-    private void write() {
-        SimProcess at = leader();
-        ConsensusEngine engine = at == null ? null : at.engineInUse();
-        if (at == null || engine == null) {
-            return;
-        }
-        int operation = oracle.invoke();
-        Bytes command = cluster.workload().command(operation, Integer.BYTES);
-        outstanding++;
-        at.run(() -> engine.propose(command).thenAccept(result -> onResult(at, operation, result)));
-    }
-
-    private void onResult(SimProcess at, int operation, ProposalResult result) {
-        outstanding--;
-        if (result instanceof ProposalResult.Decided decided) {
-            oracle.acknowledge(at.node().index(), operation, decided.position(), decided.result());
-        } else if (result instanceof ProposalResult.Refused) {
-            oracle.refuse(at.node().index(), operation);
-        } else {
-            oracle.leaveOpen(operation);
-        }
     }
 }

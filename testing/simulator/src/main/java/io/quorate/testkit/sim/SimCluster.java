@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster of one simulated world, and its phases. First faults are injected. Then they stop,
@@ -143,9 +145,13 @@ final class SimCluster {
 
     /**
      * @param rules the rules of liveness to check at the end
+     * @param linkRules those of ordered links; null for the hostile network
      */
-    SimReport run(List<RecoveryRule> rules) {
+    SimReport run(List<RecoveryRule> rules, @Nullable List<LinkRule> linkRules) {
         Stopwatch watch = new Stopwatch();
+        if (linkRules != null) {
+            network.useLinks();
+        }
         begin();
         world.runUntil(options.turmoil().toNanos());
         if (!world.isBroken()) {
@@ -166,9 +172,20 @@ final class SimCluster {
                 new RecoveryCheck(this).check(rule);
             }
         }
+        if (linkRules != null) {
+            check(linkRules);
+        }
         stopAll();
         checkHistory();
         return world.report(seed, watch);
+    }
+
+    private void check(List<LinkRule> linkRules) {
+        for (LinkRule rule : linkRules) {
+            if (!world.isBroken()) {
+                new LinkCheck(this, Objects.requireNonNull(world.links)).check(rule);
+            }
+        }
     }
 
     SimWorkload workload() {

@@ -12,7 +12,7 @@ import java.util.UUID;
 
 /**
  * The simulated links between all nodes. They deliver a copy of each message after a delay, and may
- * lose, repeat or reorder it.
+ * lose, repeat or reorder it, unless the world has {@link SimLinks}.
  */
 final class SimNetwork {
 
@@ -41,6 +41,8 @@ final class SimNetwork {
 
         /** Delivers a message, and returns false if the node is down. */
         boolean receive(Channel channel, Envelope envelope, UUID presented);
+
+        default void onPeerDown(int peer) {}
     }
 
     /** An envelope on its way, with what its sender would have presented in a handshake. */
@@ -60,11 +62,75 @@ final class SimNetwork {
         return new SimNetwork(world, machines.stream().map(Computer::asReceiver).toList());
     }
 
-    /** Sends an envelope from one machine to another, both given by their indexes. */
-    void send(int from, int to, Channel channel, Envelope envelope, UUID presented) {
+    /**
+     * Replaces the hostile network with ordered links. In a world that loses messages, their
+     * connections are reset and refused at random.
+     */
+    void useLinks() {
+        SimLinks links =
+                new SimLinks(
+                        world,
+                        nodes,
+                        new SimLinks.Ends() {
+                            @Override
+                            public boolean isCut(int from, int to) {
+                                return cut[from * nodes + to] || clogged[from] || clogged[to];
+                            }
+
+                            @Override
+                            public long reachableFrom(int machine) {
+                                return receivers[machine].reachableFrom();
+                            }
+
+                            @Override
+                            public void onPeerDown(int machine, int peer) {
+                                receivers[machine].onPeerDown(peer);
+                            }
+                        });
+        world.links = links;
+        if (world.swarm.has(Fault.LOSS)) {
+            resetAtRandom(links);
+        }
+    }
+
+    /** Resets the connections of a node: to one peer, or to all. */
+    private void resetAtRandom(SimLinks links) {
+        world.timeline.after(
+                random.exponential(world.swarm.partitionEveryNanos),
+                () -> {
+                    if (faultsStopped) {
+                        return;
+                    }
+                    int node = random.below(nodes);
+                    int only = random.chance(0.5) ? -1 : random.below(nodes);
+                    long refusedNanos =
+                            random.chance(0.3) ? 0 : random.exponential(world.swarm.downNanos);
+                    for (int peer = 0; peer < nodes; peer++) {
+                        if (peer != node && (only < 0 || only == peer)) {
+                            links.reset(node, peer, refusedNanos);
+                        }
+                    }
+                    resetAtRandom(links);
+                });
+    }
+
+    /**
+     * Sends an envelope from one machine to another, both given by their indexes. Returns false if
+     * its link refuses it.
+     */
+    boolean send(int from, int to, Channel channel, Envelope envelope, UUID presented) {
         world.stats.count(Metric.MESSAGES_SENT);
         Packet packet = new Packet(from, to, channel, copy(envelope), presented);
         world.trace.record(What.SEND, packet.from(), packet.to(), packet.envelope.payload().size());
+        if (world.links != null) {
+            return world.links.send(
+                    from, to, channel, envelope.payload().size(), () -> deliver(packet));
+        }
+        sendHostile(packet);
+        return true;
+    }
+
+    private void sendHostile(Packet packet) {
         Swarm swarm = world.swarm;
         if (random.chance(swarm.loss) && !faultsStopped) {
             drop(packet, "lost");
@@ -176,6 +242,11 @@ final class SimNetwork {
             world.timeline.at(reachable, () -> arrive(packet));
             return;
         }
+        deliver(packet);
+    }
+
+    private void deliver(Packet packet) {
+        int to = packet.to();
         world.trace.record(What.DELIVER, to, packet.from(), packet.envelope.payload().size());
         if (receivers[to].receive(packet.channel, packet.envelope, packet.presented)) {
             world.stats.count(Metric.MESSAGES_DELIVERED);

@@ -94,6 +94,11 @@ public record SimOptions(
         return with(copy -> copy.turmoil = other);
     }
 
+    /** The same options with another time between two ticks. */
+    public SimOptions withTick(Duration other) {
+        return with(copy -> copy.tick = other);
+    }
+
     /** The same options with clusters of {@code min} to {@code max} nodes. */
     public SimOptions withNodes(int min, int max) {
         return with(
@@ -137,7 +142,7 @@ public record SimOptions(
                 copy.faults,
                 copy.turmoil,
                 convergence,
-                tick,
+                copy.tick,
                 copy.operationsPerSecond,
                 copy.segmentBytes,
                 copy.operated,
@@ -151,6 +156,7 @@ public record SimOptions(
         int nodesMax = nodesMax();
         Set<Fault> faults = faults();
         Duration turmoil = turmoil();
+        Duration tick = tick();
         int operationsPerSecond = operationsPerSecond();
         int segmentBytes = segmentBytes();
         boolean operated = operated();

@@ -25,6 +25,10 @@ final class SimProcess extends ComputerProcess {
     private static final EngineLimits LIMITS =
             new EngineLimits(1 << 12, 256, 1 << 20, 256, Duration.ofSeconds(2));
 
+    /** Ordered links may be long and thin, and their checks write large commands. */
+    private static final EngineLimits LINK_LIMITS =
+            new EngineLimits(LinkCheck.LARGE_BYTES, 256, 8 << 20, 256, Duration.ofSeconds(10));
+
     private final SimCluster cluster;
     private final RepairExtension repairs;
     private final SimNode node;
@@ -154,7 +158,7 @@ final class SimProcess extends ComputerProcess {
                 transport(),
                 opened,
                 machine,
-                LIMITS,
+                world.links == null ? LIMITS : LINK_LIMITS,
                 Settings.defaults(SimCluster.PROVIDER),
                 random().split("core").nextLong());
     }

@@ -41,6 +41,17 @@ final class SimTransport implements Transport {
         return true;
     }
 
+    void onPeerDown(int machine) {
+        for (Member peer : List.copyOf(peers.values())) {
+            if (running && process.machineOf(peer).index() == machine) {
+                process.run(
+                        () ->
+                                List.copyOf(listeners.values())
+                                        .forEach(listener -> listener.onPeerDown(peer.id())));
+            }
+        }
+    }
+
     void dropIf(Predicate<Envelope> condition) {
         isDropped = condition;
     }
@@ -80,8 +91,7 @@ final class SimTransport implements Transport {
         }
         process.onSend(envelope);
         int to = process.machineOf(peer).index();
-        network.send(process.computer().index(), to, channel, envelope, process.bootToken());
-        return true;
+        return network.send(process.computer().index(), to, channel, envelope, process.bootToken());
     }
 
     @Override
@@ -116,6 +126,7 @@ final class SimTransport implements Transport {
 
     private PeerLink link(Member peer) {
         ComputerProcess other = process.machineOf(peer).process();
+        SimLinks links = process.world.links;
         return new PeerLink(
                 peer.id(),
                 peer.address(),
@@ -130,7 +141,10 @@ final class SimTransport implements Transport {
                 0,
                 0,
                 process.connectsTo(peer),
-                0,
+                links == null
+                        ? 0
+                        : links.measuredNanos(
+                                process.computer().index(), process.machineOf(peer).index()),
                 process.problemOf(peer));
     }
 }

@@ -38,6 +38,9 @@ public final class Simulation<M> {
     private final @Nullable LogFormat format;
     private final List<RecoveryRule> rules;
 
+    /** Null for the hostile network. */
+    private final @Nullable List<LinkRule> linkRules;
+
     private Simulation(
             SimOptions options,
             CoreFactory<M> cores,
@@ -46,7 +49,9 @@ public final class Simulation<M> {
             @Nullable EngineChanges changes,
             @Nullable Supplier<? extends SimApplication> applications,
             @Nullable LogFormat format,
-            List<RecoveryRule> rules) {
+            List<RecoveryRule> rules,
+            @Nullable List<LinkRule> linkRules) {
+        this.linkRules = linkRules;
         this.options = options;
         this.cores = cores;
         this.codec = codec;
@@ -61,7 +66,15 @@ public final class Simulation<M> {
     public static <M> Simulation<M> of(
             SimOptions options, CoreFactory<M> cores, MessageCodec<M> codec) {
         return new Simulation<>(
-                options, cores, codec, () -> (stepped, cluster) -> {}, null, null, null, List.of());
+                options,
+                cores,
+                codec,
+                () -> (stepped, cluster) -> {},
+                null,
+                null,
+                null,
+                List.of(),
+                null);
     }
 
     /**
@@ -72,7 +85,7 @@ public final class Simulation<M> {
      */
     public Simulation<M> changing(EngineChanges changes) {
         return new Simulation<>(
-                options, cores, codec, invariants, changes, applications, format, rules);
+                options, cores, codec, invariants, changes, applications, format, rules, linkRules);
     }
 
     /**
@@ -82,31 +95,68 @@ public final class Simulation<M> {
      */
     public Simulation<M> running(Supplier<? extends SimApplication> eachWorld) {
         return new Simulation<>(
-                options, cores, codec, invariants, changes, eachWorld, format, rules);
+                options, cores, codec, invariants, changes, eachWorld, format, rules, linkRules);
     }
 
     /** Returns this simulation with more damage to the disks, and with nodes that repair it. */
     public Simulation<M> repairing(LogFormat records) {
         return new Simulation<>(
-                options, cores, codec, invariants, changes, applications, records, rules);
+                options,
+                cores,
+                codec,
+                invariants,
+                changes,
+                applications,
+                records,
+                rules,
+                linkRules);
     }
 
     /** Returns this simulation with nodes that stay down once their engine's files are damaged. */
     public Simulation<M> withoutRepair() {
         return new Simulation<>(
-                options, cores, codec, invariants, changes, applications, null, rules);
+                options, cores, codec, invariants, changes, applications, null, rules, linkRules);
     }
 
     /** Returns this simulation with the given liveness check at the end of each world. */
     public Simulation<M> recovering(RecoveryRule rule) {
         return new Simulation<>(
-                options, cores, codec, invariants, changes, applications, format, List.of(rule));
+                options,
+                cores,
+                codec,
+                invariants,
+                changes,
+                applications,
+                format,
+                List.of(rule),
+                linkRules);
+    }
+
+    /**
+     * Returns this simulation on ordered links instead of the hostile network. Each world draws
+     * round trips of 0.1 to 600 ms, and a bandwidth of 1 Mbit/s to 1 Gbit/s. Its connections lose
+     * messages only when they break, and a process that ends closes them.
+     *
+     * @param checked the rules to check at the end of each world, which need all nodes to have
+     *     survived its faults
+     */
+    public Simulation<M> onLinks(LinkRule... checked) {
+        return new Simulation<>(
+                options,
+                cores,
+                codec,
+                invariants,
+                changes,
+                applications,
+                format,
+                rules,
+                List.of(checked));
     }
 
     /** Returns this simulation with other options. */
     public Simulation<M> withOptions(SimOptions others) {
         return new Simulation<>(
-                others, cores, codec, invariants, changes, applications, format, rules);
+                others, cores, codec, invariants, changes, applications, format, rules, linkRules);
     }
 
     /** Returns this simulation with these faults in every world, at their highest rates. */
@@ -119,7 +169,8 @@ public final class Simulation<M> {
                 changes,
                 applications,
                 format,
-                rules);
+                rules,
+                linkRules);
     }
 
     /**
@@ -134,7 +185,9 @@ public final class Simulation<M> {
         EngineSpec<M> spec =
                 new EngineSpec<>(
                         name,
-                        EnumSet.allOf(Capability.class),
+                        options.leases()
+                                ? EnumSet.allOf(Capability.class)
+                                : EnumSet.complementOf(EnumSet.of(Capability.LEASE_READ)),
                         core -> wrapper.apply(cores.create(core)),
                         codec,
                         1 << 10,
@@ -148,12 +201,12 @@ public final class Simulation<M> {
      */
     public Simulation<M> withInvariant(Supplier<? extends ClusterInvariant<M>> eachWorld) {
         return new Simulation<>(
-                options, cores, codec, eachWorld, changes, applications, format, rules);
+                options, cores, codec, eachWorld, changes, applications, format, rules, linkRules);
     }
 
     /** Runs the world of {@code seed} to its end, or until it breaks a rule. */
     public SimReport run(long seed) {
-        return world(seed, 0).run(rules);
+        return world(seed, 0).run(rules, linkRules);
     }
 
     /**
@@ -162,7 +215,7 @@ public final class Simulation<M> {
      * @param linesMax how many lines to keep, the newest ones
      */
     public SimReport trace(long seed, int linesMax) {
-        return world(seed, linesMax).run(rules);
+        return world(seed, linesMax).run(rules, linkRules);
     }
 
     /**
@@ -191,7 +244,7 @@ public final class Simulation<M> {
 
     private SimulationFailure failure(long seed, String rule) {
         SimCluster again = world(seed, TRACE_LINES);
-        List<String> trace = again.run(rules).trace();
+        List<String> trace = again.run(rules, linkRules).trace();
         String message =
                 "seed "
                         + seed

@@ -22,6 +22,9 @@ final class World {
     private @Nullable String failure;
     private @Nullable Throwable cause;
 
+    /** The ordered links of this world; null if it has the hostile network. */
+    @Nullable SimLinks links;
+
     World(SimOptions options, long seed, int traceLines) {
         this(options, seed, traceLines, null);
     }
@@ -73,7 +76,13 @@ final class World {
     }
 
     private String withTime(String rule) {
-        return String.format(Locale.ROOT, "%s (at %.6f ms; %s)", rule, timeline.now() / 1e6, swarm);
+        return String.format(
+                Locale.ROOT,
+                "%s (at %.6f ms; %s%s)",
+                rule,
+                timeline.now() / 1e6,
+                swarm,
+                links == null ? "" : "; " + links);
     }
 
     boolean isBroken() {

@@ -1,0 +1,177 @@
+package io.quorate.paxos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.quorate.api.Settings;
+import io.quorate.paxos.core.PaxosConfig;
+import io.quorate.paxos.core.PaxosCore;
+import io.quorate.paxos.core.PaxosMessage;
+import io.quorate.testing.mutant.KnownSeeds;
+import io.quorate.testing.mutant.MutantClassLoader;
+import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.LinkRule;
+import io.quorate.testkit.sim.SimOptions;
+import io.quorate.testkit.sim.SimRequest;
+import io.quorate.testkit.sim.Simulation;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Progress, cost and safety on ordered links of any length and bandwidth. */
+class PaxosLinksTest {
+
+    private static final int WORLDS = Integer.getInteger("quorate.links.worlds", 6);
+    private static final String LEASES = "leases";
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {"HUB", "STALE_HUB"},
+            mode = EnumSource.Mode.EXCLUDE)
+    void theDefaultsKeepARule(LinkRule rule) {
+        group(3, 5).onLinks(rule).check(1, WORLDS);
+    }
+
+    @Test
+    void aHubThatIsUpToDateIsElected() {
+        group(5, 5).onLinks(LinkRule.HUB).check(1, WORLDS);
+    }
+
+    @Test
+    void aStaleHubIsElectedAndLearnsWhatItLacks() {
+        group(5, 5).onLinks(LinkRule.STALE_HUB).check(1, WORLDS);
+    }
+
+    /** Their connections are reset and refused, so followers take live leaders for dead. */
+    @Test
+    void worldsWithAllFaultsStaySafe() {
+        for (long seed = 1; seed <= 4 * WORLDS; seed++) {
+            PaxosSimulation.of(seed, SimRequest.ANY).onLinks().check(seed, 1);
+        }
+    }
+
+    /** A lease outlasts the reset of its leader's connections. */
+    @Test
+    void leaseReadsStayLinearizableWhenALiveLeaderIsTakenForDead() {
+        for (long seed = 1; seed <= WORLDS; seed++) {
+            assertThat(brokenRule(LEASES, seed)).isEmpty();
+        }
+    }
+
+    static Stream<Arguments> mistakes() {
+        return Stream.of(
+                arguments(
+                        "a timeout resends values",
+                        "STEADY_LOAD",
+                        "core/Leadership",
+                        "flights.overdueAt(peer, now, timeoutTicks)",
+                        "MissedProposals all = flights.missedAt(peer); all.onAnswer(all.probe(1, broadcast.seq(), now, 1)); resendMissed(peer, now, effects); flights.overdueAt(peer, now, timeoutTicks)"),
+                arguments(
+                        "a timeout requests values again",
+                        "CATCH_UP",
+                        "core/CatchUp",
+                        "case PROBE -> probe(peer, effects);",
+                        "case PROBE -> requestMissing(peer, effects);"),
+                arguments(
+                        "timeouts ignore the round trip",
+                        "STEADY_LOAD",
+                        "host/RoundTrip",
+                        "loop.step(new Input.RoundTrip<>(ticks));",
+                        ""),
+                arguments(
+                        "late grants are discarded",
+                        "SILENT_LEADER",
+                        "core/ElectionTimer",
+                        "probing = nextBallot();",
+                        "probing = nextBallot(); observeBallot(probing); electionAt = clock.now() + config.electionTicks() / 2;"),
+                arguments(
+                        "a hint ends the lease promise",
+                        LEASES,
+                        "core/Roles",
+                        "stepDown(\"has no connection to its leader\", effects);",
+                        "prepare(node.acceptor().promised(), effects);"));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakes")
+    void aPlantedMistakeIsFound(String name, String rule, String file, String right, String wrong)
+            throws Exception {
+        Path source =
+                Path.of(
+                                file.startsWith("host/")
+                                        ? "../../consensus-runtime/src/main/java/io/quorate/runtime"
+                                        : "../../consensus-paxos/src/main/java/io/quorate/paxos")
+                        .resolve(file + ".java");
+        Method world =
+                MutantClassLoader.of(
+                                source,
+                                right,
+                                wrong,
+                                type ->
+                                        type.matches("io\\.quorate\\.(runtime|testkit|paxos)\\..*")
+                                                && !type.contains(".v1."))
+                        .loadClass(PaxosLinksTest.class.getName())
+                        .getDeclaredMethod("brokenRule", String.class, long.class);
+        world.setAccessible(true);
+        KnownSeeds.Finding found =
+                KnownSeeds.of(PaxosLinksTest.class)
+                        .find(name, 100, seed -> (Optional<?>) world.invoke(null, rule, seed));
+        assertThat(brokenRule(rule, found.seed())).as("without the mistake").isEmpty();
+    }
+
+    /**
+     * Runs a world for the named {@link LinkRule}, or one with leases whose connections are often
+     * reset.
+     */
+    private static Optional<String> brokenRule(String rule, long seed) {
+        SimOptions leases =
+                SimOptions.DEFAULT
+                        .withNodes(3, 3)
+                        .withFaults(Set.of(Fault.LOSS))
+                        .harshly()
+                        .withLeases()
+                        .withOperationsPerSecond(400);
+        return (rule.equals(LEASES)
+                        ? Simulation.of(
+                                        leases,
+                                        context ->
+                                                new PaxosCore(
+                                                        context,
+                                                        PaxosSimulation.config()
+                                                                .withLeases(
+                                                                        PaxosSimulation
+                                                                                .LEASE_PERCENT)),
+                                        new PaxosCodec())
+                                .onLinks()
+                        : group(3, 5).onLinks(LinkRule.valueOf(rule)))
+                .run(seed)
+                .failure();
+    }
+
+    /** The default settings. */
+    private static Simulation<PaxosMessage> group(int nodesMin, int nodesMax) {
+        SimOptions options =
+                SimOptions.DEFAULT
+                        .withNodes(nodesMin, nodesMax)
+                        .withFaults(
+                                Set.of(Fault.LOSS, Fault.PARTITION, Fault.CRASH, Fault.POWER_LOSS))
+                        .withTurmoil(Duration.ofSeconds(2))
+                        .withSegmentBytes(1 << 20);
+        Settings settings = Settings.defaults(new PaxosEngineProvider());
+        PaxosConfig config = PaxosSettings.config(settings, 8 << 20);
+        return Simulation.of(
+                options.withTick(PaxosSettings.tick(settings)),
+                context -> new PaxosCore(context, config),
+                new PaxosCodec());
+    }
+}

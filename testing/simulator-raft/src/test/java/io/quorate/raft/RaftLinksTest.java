@@ -1,0 +1,172 @@
+package io.quorate.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.quorate.api.Settings;
+import io.quorate.raft.core.RaftConfig;
+import io.quorate.raft.core.RaftMessage;
+import io.quorate.testing.mutant.KnownSeeds;
+import io.quorate.testing.mutant.MutantClassLoader;
+import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.LinkRule;
+import io.quorate.testkit.sim.SimOptions;
+import io.quorate.testkit.sim.SimRequest;
+import io.quorate.testkit.sim.Simulation;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Progress, cost and safety on ordered links of any length and bandwidth. */
+class RaftLinksTest {
+
+    private static final int WORLDS = Integer.getInteger("quorate.links.worlds", 6);
+    private static final String LEASES = "leases";
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {"HUB", "STALE_HUB"},
+            mode = EnumSource.Mode.EXCLUDE)
+    void theDefaultsKeepARule(LinkRule rule) {
+        group(3, 5).onLinks(rule).check(1, WORLDS);
+    }
+
+    @Test
+    void aHubThatIsUpToDateIsElected() {
+        group(5, 5).onLinks(LinkRule.HUB).check(1, WORLDS);
+    }
+
+    /** The hub's log is too old to lead, and no other node reaches a majority. */
+    @Test
+    void aStaleHubElectsNobody() {
+        assertThatThrownBy(() -> group(5, 5).onLinks(LinkRule.STALE_HUB).check(1, 1))
+                .hasMessageContaining("no command is decided while the nodes reach only a hub");
+    }
+
+    /** Their connections are reset and refused, so followers take live leaders for dead. */
+    @Test
+    void worldsWithAllFaultsStaySafe() {
+        for (long seed = 1; seed <= 4 * WORLDS; seed++) {
+            RaftSimulation.of(seed, SimRequest.ANY).onLinks().check(seed, 1);
+        }
+    }
+
+    /** A lease outlasts the reset of its leader's connections. */
+    @Test
+    void leaseReadsStayLinearizableWhenALiveLeaderIsTakenForDead() {
+        for (long seed = 1; seed <= WORLDS; seed++) {
+            assertThat(brokenRule(LEASES, seed)).isEmpty();
+        }
+    }
+
+    static Stream<Arguments> mistakes() {
+        return Stream.of(
+                arguments(
+                        "large messages make a leader look dead",
+                        "STEADY_LOAD",
+                        "host/LivenessProbes",
+                        "silentTicks > electionTicks / 2",
+                        "false"),
+                arguments(
+                        "followers wait for their timeout",
+                        "DEAD_LEADER",
+                        "host/FailOver",
+                        "round = 0;",
+                        "round = ROUNDS;"),
+                arguments(
+                        "one follower deposes the leader",
+                        "BROKEN_LINK",
+                        "core/RaftCore",
+                        "node.campaign(effects);",
+                        "node.elect(true, effects);"),
+                arguments(
+                        "a hint ends the lease promise",
+                        LEASES,
+                        "core/RaftCore",
+                        "follower.forgetLeader(effects);",
+                        "node.elect(true, effects);"),
+                arguments(
+                        "a leader waits for its own disk",
+                        "HUNG_DISK",
+                        "core/Decisions",
+                        "log.durableIndex() >= leadingFrom",
+                        "false"),
+                arguments(
+                        "entries that the log has lost are applied again",
+                        "HUNG_DISK",
+                        "core/RaftNode",
+                        "decisions.jumpTo(applied);",
+                        "decisions.jumpTo(commitIndex);"));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakes")
+    void aPlantedMistakeIsFound(String name, String rule, String file, String right, String wrong)
+            throws Exception {
+        Path source =
+                Path.of(
+                                file.startsWith("host/")
+                                        ? "../../consensus-runtime/src/main/java/io/quorate/runtime"
+                                        : "../../consensus-raft/src/main/java/io/quorate/raft")
+                        .resolve(file + ".java");
+        Method world =
+                MutantClassLoader.of(
+                                source,
+                                right,
+                                wrong,
+                                type ->
+                                        type.matches("io\\.quorate\\.(runtime|testkit|raft)\\..*")
+                                                && !type.contains(".v1."))
+                        .loadClass(RaftLinksTest.class.getName())
+                        .getDeclaredMethod("brokenRule", String.class, long.class);
+        world.setAccessible(true);
+        KnownSeeds.Finding found =
+                KnownSeeds.of(RaftLinksTest.class)
+                        .find(name, 100, seed -> (Optional<?>) world.invoke(null, rule, seed));
+        assertThat(brokenRule(rule, found.seed())).as("without the mistake").isEmpty();
+    }
+
+    /**
+     * Runs a world for the named {@link LinkRule}, or one with leases whose connections are often
+     * reset.
+     */
+    private static Optional<String> brokenRule(String rule, long seed) {
+        SimOptions leases =
+                SimOptions.DEFAULT
+                        .withNodes(3, 3)
+                        .withFaults(Set.of(Fault.LOSS))
+                        .harshly()
+                        .withLeases()
+                        .withOperationsPerSecond(400);
+        return (rule.equals(LEASES)
+                        ? RaftSimulation.of(leases, RaftSimulation.USUAL).onLinks()
+                        : group(3, 5).onLinks(LinkRule.valueOf(rule)))
+                .run(seed)
+                .failure();
+    }
+
+    /** The default settings, in ticks of 10 ms. */
+    private static Simulation<RaftMessage> group(int nodesMin, int nodesMax) {
+        SimOptions options =
+                SimOptions.DEFAULT
+                        .withNodes(nodesMin, nodesMax)
+                        .withFaults(
+                                Set.of(Fault.LOSS, Fault.PARTITION, Fault.CRASH, Fault.POWER_LOSS))
+                        .withTurmoil(Duration.ofSeconds(2))
+                        .withSegmentBytes(1 << 20);
+        RaftConfig config =
+                RaftSettings.config(Settings.defaults(new RaftEngineProvider()), 8 << 20);
+        return RaftSimulation.of(options, config);
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ProposalResult;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The writes with which a check loads a cluster that has converged. */
+final class CheckLoad {
+
+    private static final long STEP_NANOS = 1_000_000;
+
+    private final SimCluster cluster;
+    private final World world;
+    private final Oracle oracle;
+    private int outstanding;
+    private int failures;
+    private int lastBegun = -1;
+    private int lastAcknowledged = -1;
+
+    /** Counts the starts and stops, so that the timer of an earlier load does nothing. */
+    private int loads;
+
+    CheckLoad(SimCluster cluster) {
+        this.cluster = cluster;
+        this.world = cluster.world();
+        this.oracle = cluster.oracle();
+    }
+
+    /** The writes without an outcome. */
+    int outstanding() {
+        return outstanding;
+    }
+
+    /** The writes that were refused, or whose outcome is unknown. */
+    int failures() {
+        return failures;
+    }
+
+    /** Returns a test of whether a write that begins after this call has been acknowledged. */
+    BooleanSupplier nextSuccess() {
+        int before = lastBegun;
+        return () -> lastAcknowledged > before;
+    }
+
+    void stop() {
+        loads++;
+    }
+
+    /** Runs the world until a goal is reached, and fails it at the limit. */
+    void await(String broken, Duration limit, BooleanSupplier isDone) {
+        long deadline = world.timeline.now() + limit.toNanos();
+        while (!world.isBroken() && !isDone.getAsBoolean()) {
+            if (world.timeline.now() >= deadline) {
+                world.fail(broken + " within " + limit.toMillis() + " ms" + cluster.describe());
+            }
+            world.runUntil(world.timeline.now() + STEP_NANOS);
+        }
+    }
+
+    /** Writes at intervals, until {@link #stop}. */
+    void start(long intervalNanos) {
+        writeEvery(intervalNanos, ++loads);
+    }
+
+    private void writeEvery(long intervalNanos, int load) {
+        if (load == loads) {
+            write(Integer.BYTES);
+            world.timeline.after(intervalNanos, () -> writeEvery(intervalNanos, load));
+        }
+    }
+
+    /** The process that leads the newest epoch, if any does. */
+    @Nullable SimProcess leader() {
+        SimProcess newest = null;
+        long epoch = -1;
+        for (SimNode node : cluster.nodes()) {
+            ConsensusEngine engine = node.engine();
+            if (engine != null && engine.status().leading() && engine.status().epoch() > epoch) {
+                newest = node.process();
+                epoch = engine.status().epoch();
+            }
+        }
+        return newest;
+    }
+
+    /** Proposes a command at the leader, if there is one. The oracle checks its outcome. */
+    void write(int bytes) {
+        SimProcess at = leader();
+        ConsensusEngine engine = at == null ? null : at.engineInUse();
+        if (at == null || engine == null) {
+            return;
+        }
+        int operation = oracle.invoke();
+        lastBegun = operation;
+        Bytes command = cluster.workload().command(operation, bytes);
+        outstanding++;
+        at.run(() -> engine.propose(command).thenAccept(result -> onResult(at, operation, result)));
+    }
+
+    private void onResult(SimProcess at, int operation, ProposalResult result) {
+        outstanding--;
+
+        if (result instanceof ProposalResult.Decided decided) {
+            lastAcknowledged = Math.max(lastAcknowledged, operation);
+            oracle.acknowledge(at.node().index(), operation, decided.position(), decided.result());
+        } else if (result instanceof ProposalResult.Refused) {
+            failures++;
+            oracle.refuse(at.node().index(), operation);
+        } else {
+            failures++;
+            oracle.leaveOpen(operation);
+        }
+    }
+}
