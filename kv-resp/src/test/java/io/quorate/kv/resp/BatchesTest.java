@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.KvErrorCode;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,7 +38,7 @@ class BatchesTest {
         CompletableFuture<Void> decided = new CompletableFuture<>();
         node.faults.add(run -> decided.thenCompose(now -> run.get()));
         client.ask("incr n");
-        frontEnd.passMillis(10);
+        frontEnd.passMillis(6);
         Stream.of(other, frontEnd.connect(), frontEnd.connect())
                 .forEach(peer -> peer.send("incr n"));
         decided.complete(null);
@@ -72,12 +70,32 @@ class BatchesTest {
 
     @Test
     void countsOnceThoughLeadersDieOrHang() {
+        CompletableFuture<Void> replaced = new CompletableFuture<>();
         node.faults.add(BatchesTest::loseReply);
         node.faults.add(run -> FakeNode.failed(KvErrorCode.NOT_LEADER));
-        node.faults.add(run -> new CompletableFuture<>());
+        node.faults.add(
+                run -> replaced.thenCompose(now -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
         client.send("incr n");
         frontEnd.passSeconds(1);
+        replaced.complete(null);
+        frontEnd.passSeconds(1);
         assertThat(client.ask("incr n")).isEqualTo(":1 :2");
+    }
+
+    @Test
+    void aSlowBatchHoldsUpOnlyItsOwnConnections() {
+        CompletableFuture<Void> decided = new CompletableFuture<>();
+        node.faults.add(run -> decided.thenCompose(now -> run.get()));
+        assertThat(client.ask("append k a") + client.ask("append k b") + other.ask("append k c"))
+                .isEmpty();
+
+        frontEnd.passMillis(20);
+        assertThat(other.replies()).isEqualTo(":1");
+        assertThat(client.replies()).isEmpty();
+
+        decided.complete(null);
+        frontEnd.passMillis(20);
+        assertThat(client.ask("get k")).isEqualTo(":2 :3 $3 cab");
     }
 
     @Test
@@ -129,18 +147,12 @@ class BatchesTest {
 
     @Test
     void reportsARefusalThatArrivesSlowly() {
-        Deque<CompletableFuture<Void>> open = new ArrayDeque<>();
+        CompletableFuture<Void> arrives = new CompletableFuture<>();
         node.otherwise =
-                run -> {
-                    open.add(new CompletableFuture<>());
-                    return open.getLast()
-                            .thenCompose(now -> FakeNode.failed(KvErrorCode.PROGRAM_MISSING));
-                };
+                run -> arrives.thenCompose(now -> FakeNode.failed(KvErrorCode.PROGRAM_MISSING));
         client.send("incr n");
-        for (int i = 0; i < 3; i++) {
-            frontEnd.passSeconds(2);
-            open.remove().complete(null);
-        }
+        frontEnd.passSeconds(6);
+        arrives.complete(null);
         assertThat(client.replies()).isEqualTo("-ERR PROGRAM_MISSING");
     }
 

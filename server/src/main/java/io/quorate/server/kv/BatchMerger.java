@@ -26,7 +26,10 @@ import java.util.function.Function;
  * @param <T> a batch
  */
 final class BatchMerger<T> {
-    /** The longest hold, so that a slow round trip between the nodes is not waited for twice. */
+    /**
+     * The longest hold after the start of a round, so that a slow round trip between the nodes is
+     * not waited for twice.
+     */
     static final long HOLD_MILLIS_MAX = 10;
 
     static final long LINGER_MILLIS_MAX = 2;
@@ -70,11 +73,14 @@ final class BatchMerger<T> {
         synchronized (this) {
             isFirst = held.isEmpty();
             if (isFirst) {
-                dueNanos = scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HOLD_MILLIS_MAX);
+                dueNanos = lastRoundNanos + TimeUnit.MILLISECONDS.toNanos(HOLD_MILLIS_MAX);
             }
             heldCount++;
-            isIdle = entriesInFlight == 0 && heldCount >= expected;
             held.computeIfAbsent(kind, same -> new ArrayList<>()).add(batch);
+            isIdle =
+                    (entriesInFlight == 0 && heldCount >= expected)
+                            || (isFirst && holdMillisLeft() <= 0);
+
             heldBytes += bytes;
             if (heldBytes >= FULL_BYTES) {
                 full = takeHeld();
@@ -85,7 +91,7 @@ final class BatchMerger<T> {
         } else if (isIdle) {
             proposeSoon();
         } else if (isFirst) {
-            timer.runWithin(HOLD_MILLIS_MAX);
+            timer.runWithin(Math.max(0, Math.min(HOLD_MILLIS_MAX, holdMillisLeft())));
         }
     }
 

@@ -79,7 +79,9 @@ public final class ReplicatedDatabase implements KvDatabase {
         this.check = new CommandCheck(limits, unableToReceive);
         this.reads = new ExpiryReads(store, limits, readMillis, scheduler);
         this.readers = threads.forQueries();
-        this.linearizable = new SharedReads(() -> engine.read(ReadMode.LINEARIZABLE), readers);
+        this.linearizable =
+                new SharedReads(
+                        () -> engine.read(ReadMode.LINEARIZABLE), readers, scheduler::nanoTime);
         this.watchers = threads.forWatches();
         this.clockMillis = clockMillis;
     }

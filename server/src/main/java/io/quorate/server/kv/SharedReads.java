@@ -9,19 +9,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Batches short linearizable reads, so that they share a read index and the hand-off to a reader
- * thread. Only a few read indexes are requested at a time; reads that arrive meanwhile wait for the
- * next request. A read's index is therefore always requested after the read arrived, as
- * linearizability requires.
+ * thread. Only a few read indexes are requested at a time, unless they take long, as over a long
+ * link; reads that arrive meanwhile wait for the next request. A read's index is therefore always
+ * requested after the read arrived, as linearizability requires.
  */
 final class SharedReads {
 
     private static final int IN_FLIGHT_MAX = 4;
+
+    /** This long after the last request, another may exceed {@link #IN_FLIGHT_MAX}. */
+    private static final long GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
     private static final int WAITING_MAX = 100_000;
 
     /**
@@ -32,6 +38,8 @@ final class SharedReads {
 
     private final Supplier<CompletionStage<ReadResult>> engine;
     private final Executor readers;
+    private final LongSupplier nanoTime;
+    private long requestedNanos;
     private Queue<Read<?>> waiting = new ArrayDeque<>();
     private int inFlight;
 
@@ -44,7 +52,9 @@ final class SharedReads {
      * @param engine requests a read index
      * @param readers runs the reads
      */
-    SharedReads(Supplier<CompletionStage<ReadResult>> engine, Executor readers) {
+    SharedReads(
+            Supplier<CompletionStage<ReadResult>> engine, Executor readers, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.engine = engine;
         this.readers = readers;
     }
@@ -58,7 +68,9 @@ final class SharedReads {
                         new ConsensusError.Overloaded("waiting reads", WAITING_MAX).asException());
             }
             waiting.add(read);
-            if (requestScheduled || inFlight == IN_FLIGHT_MAX) {
+            if (requestScheduled
+                    || (inFlight >= IN_FLIGHT_MAX
+                            && nanoTime.getAsLong() - requestedNanos < GAP_NANOS)) {
                 return read.outcome;
             }
             inFlight++;
@@ -84,6 +96,7 @@ final class SharedReads {
                 return;
             }
             waiting = new ArrayDeque<>();
+            requestedNanos = nanoTime.getAsLong();
         }
         requestReadIndex()
                 .whenComplete(

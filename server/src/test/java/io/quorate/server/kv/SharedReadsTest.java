@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class SharedReadsTest {
 
     private final Queue<CompletableFuture<ReadResult>> asked = new ArrayDeque<>();
-    private final SharedReads reads = new SharedReads(this::ask, Runnable::run);
+    private long nanos;
+    private final SharedReads reads = new SharedReads(this::ask, Runnable::run, () -> nanos);
 
     private CompletableFuture<ReadResult> ask() {
         CompletableFuture<ReadResult> readIndex = new CompletableFuture<>();
@@ -70,6 +72,20 @@ class SharedReadsTest {
     }
 
     @Test
+    void slowReadIndexesDoNotHoldUpLaterReads() {
+        List<CompletableFuture<Long>> reads = read(5);
+        nanos += TimeUnit.MILLISECONDS.toNanos(5);
+        reads.addAll(read(2));
+        assertThat(asked).hasSize(5);
+
+        List.copyOf(asked).get(4).complete(ReadResult.Ready.at(1));
+
+        assertThat(reads)
+                .extracting(CompletableFuture::isDone)
+                .containsExactly(false, false, false, false, true, true, false);
+    }
+
+    @Test
     void eachReadFailsByItself() {
         CompletableFuture<?> broken =
                 reads.read(
@@ -91,7 +107,8 @@ class SharedReadsTest {
                         () -> {
                             throw new IllegalStateException("closed");
                         },
-                        Runnable::run);
+                        Runnable::run,
+                        () -> 0);
         for (int i = 0; i < 10; i++) {
             assertThat(broken.read(readIndex -> 1).toCompletableFuture())
                     .isCompletedExceptionally();
@@ -105,7 +122,8 @@ class SharedReadsTest {
                         () -> CompletableFuture.completedFuture(ReadResult.Ready.at(1)),
                         task -> {
                             throw new RejectedExecutionException("closed");
-                        });
+                        },
+                        () -> 0);
         assertThat(late.read(readIndex -> 1).toCompletableFuture()).isCompletedExceptionally();
     }
 

@@ -22,13 +22,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the requests of many clients in one call of the program, in the order of their arrival. Any
- * thread may submit; results complete on the loop.
+ * Sends the requests of many clients in one call of the program, in the order of their arrival.
+ * Batches may overlap, but a write waits for those in flight that its {@link TouchedKeys} meets, so
+ * the writes of a key keep their order. Any thread may submit; results complete on the loop.
  *
  * <p>A request counts against the node's memory budget for clients until its result is complete,
  * since it stays in the queue even if its client gives up. It is dropped when its turn comes.
@@ -50,12 +52,14 @@ final class RequestBatcher {
 
     private final class Job {
         final Bytes request;
+        final TouchedKeys touched;
         final Sender sender;
         final CompletableFuture<Result> result = new CompletableFuture<>();
         boolean goesAlone;
 
-        Job(Bytes request, Sender sender) {
-            this.request = request;
+        Job(Request request, Sender sender) {
+            this.request = request.encode();
+            this.touched = request.isReadOnly() ? TouchedKeys.NONE : TouchedKeys.of(request);
             this.sender = sender;
         }
 
@@ -74,42 +78,47 @@ final class RequestBatcher {
         }
     }
 
-    /** The jobs that are {@link #inFlight}. */
+    /** The jobs of one call. */
     private final class InFlight implements RequestBatch {
+        private List<Job> jobs;
+
+        InFlight(List<Job> jobs) {
+            this.jobs = jobs;
+        }
 
         @Override
         public byte[] encode() {
             int bytes = 0;
-            for (Job job : inFlight) {
+            for (Job job : jobs) {
                 bytes += job.request.size();
             }
             ByteBuffer out = ByteBuffer.allocate(bytes);
-            inFlight.forEach(job -> job.request.copyTo(out));
+            jobs.forEach(job -> job.request.copyTo(out));
             return out.array();
         }
 
         @Override
         public boolean dropAbandoned() {
-            List<Job> all = inFlight;
-            inFlight = new ArrayList<>(all.size());
+            List<Job> all = jobs;
+            jobs = new ArrayList<>(all.size());
             for (Job job : all) {
                 if (job.sender.hasGivenUp()) {
                     job.fail(EtcdException.timedOut());
                 } else {
-                    inFlight.add(job);
+                    jobs.add(job);
                 }
             }
-            return inFlight.size() < all.size();
+            return jobs.size() < all.size();
         }
 
         @Override
         public boolean isAbandoned() {
-            return inFlight.stream().allMatch(job -> job.sender.hasGivenUp());
+            return jobs.stream().allMatch(job -> job.sender.hasGivenUp());
         }
 
         @Override
         public void onWritten(long version) {
-            for (Job job : inFlight) {
+            for (Job job : jobs) {
                 job.sender.onWritten(version);
             }
         }
@@ -130,7 +139,7 @@ final class RequestBatcher {
     private volatile boolean isClosed;
 
     private final Deque<Job> waiting = new ArrayDeque<>();
-    private List<Job> inFlight = List.of();
+    private final List<InFlight> inFlight = new ArrayList<>();
 
     /**
      * How many jobs will be waiting once each client of the last batch has sent another request.
@@ -138,11 +147,19 @@ final class RequestBatcher {
      */
     private int expected;
 
-    RequestBatcher(CallLoop loop, int bytesMax, BufferLimit buffers, Destination destination) {
+    /**
+     * @param mayOverlap see {@link BatchPacer}
+     */
+    RequestBatcher(
+            CallLoop loop,
+            int bytesMax,
+            BufferLimit buffers,
+            Destination destination,
+            BooleanSupplier mayOverlap) {
         this.loop = loop;
         this.destination = destination;
         this.bytesMax = bytesMax;
-        this.pacer = new BatchPacer(loop, this::send);
+        this.pacer = new BatchPacer(loop, this::send, mayOverlap);
         // The eviction callback does nothing: a queued request never waits for its client, so no
         // client can stall this memory.
         this.memory = buffers.open(() -> {});
@@ -155,7 +172,7 @@ final class RequestBatcher {
 
     /** Like {@link #offer(Request)}, for a write that is dropped if its client gives up in time. */
     CompletableFuture<Result> offer(Request request, Sender sender) {
-        Job job = new Job(request.encode(), sender);
+        Job job = new Job(request, sender);
         return memory.tryAdd(job.heapBytes())
                 ? enqueue(job)
                 : CompletableFuture.failedFuture(EtcdException.tooManyRequests());
@@ -163,7 +180,7 @@ final class RequestBatcher {
 
     /** Submits a request that continues work which has begun, and so must not be refused. */
     CompletableFuture<Result> submit(Request request) {
-        Job job = new Job(request.encode(), EtcdStore.PATIENT);
+        Job job = new Job(request, EtcdStore.PATIENT);
         memory.add(job.heapBytes());
         return enqueue(job);
     }
@@ -182,12 +199,10 @@ final class RequestBatcher {
     }
 
     private void onArrival() {
-        if (inFlight.isEmpty()) {
-            listen();
-            pacer.onRequest();
-            if (waiting.size() >= expected) {
-                pacer.stopLingering();
-            }
+        listen();
+        pacer.onRequest();
+        if (waiting.size() >= expected) {
+            pacer.stopLingering();
         }
     }
 
@@ -207,32 +222,43 @@ final class RequestBatcher {
     }
 
     private boolean send() {
-        takeArrivals();
-        if (waiting.isEmpty()) {
+        listen();
+        List<Job> jobs = gather();
+        if (jobs.isEmpty()) {
             return false;
         }
         isAwake.set(true);
-        inFlight = gather();
-        destination.call(new InFlight()).whenComplete(Failures.reporting(this::finish));
+        InFlight batch = new InFlight(jobs);
+        inFlight.add(batch);
+        destination
+                .call(batch)
+                .whenComplete(
+                        Failures.reporting((reply, failure) -> finish(batch, reply, failure)));
         return true;
     }
 
     private List<Job> gather() {
+        TouchedKeys.Union taken = new TouchedKeys.Union();
+        inFlight.forEach(batch -> batch.jobs.forEach(job -> taken.add(job.touched)));
         List<Job> batch = new ArrayList<>();
         long bytes = 0;
-        do {
+        while (!waiting.isEmpty()
+                && (inFlight.isEmpty() || !taken.meets(waiting.getFirst().touched))) {
             bytes += waiting.getFirst().request.size();
+            if (!batch.isEmpty()
+                    && (batch.get(0).goesAlone
+                            || batch.size() == BATCH_REQUESTS_MAX
+                            || bytes > bytesMax)) {
+                break;
+            }
             batch.add(waiting.removeFirst());
-        } while (!waiting.isEmpty()
-                && !batch.get(0).goesAlone
-                && batch.size() < BATCH_REQUESTS_MAX
-                && bytes + waiting.getFirst().request.size() <= bytesMax);
+        }
         return batch;
     }
 
-    private void finish(Reply reply, @Nullable Throwable failure) {
-        List<Job> batch = inFlight;
-        inFlight = List.of();
+    private void finish(InFlight call, Reply reply, @Nullable Throwable failure) {
+        List<Job> batch = call.jobs;
+        inFlight.remove(call);
         takeArrivals();
         expected = waiting.size() + batch.size();
         try {
@@ -298,7 +324,7 @@ final class RequestBatcher {
         memory.close();
         loop.execute(
                 () -> {
-                    sendAgain(inFlight);
+                    inFlight.forEach(batch -> sendAgain(batch.jobs));
                     takeArrivals();
                     failWaiting(EtcdException.stopped());
                 });

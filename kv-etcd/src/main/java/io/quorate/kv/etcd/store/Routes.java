@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,6 +31,9 @@ final class Routes {
 
     /** As a query, this returns at once, with the {@link Summary} that every reply has. */
     private static final Request NO_OP = new Request.AwaitDeletion();
+
+    /** Keeps the batches of a batcher from overlapping. Those of scans have large replies. */
+    private static final BooleanSupplier ONE_AT_A_TIME = () -> false;
 
     private final KvNode node;
     private final Revisions revisions;
@@ -58,9 +62,14 @@ final class Routes {
         this.calls = new ProgramCalls(node.batchService(), loops.calls());
         ProgramCalls renewing = new ProgramCalls(node.batchService(), loops.calls());
         ProgramCalls scanning = new ProgramCalls(node.batchService(), loops.scans());
-        this.writes = writing(loops.calls(), calls);
-        this.renewals = writing(loops.calls(), renewing);
-        this.gets = reading(loops.calls(), calls::query);
+        BooleanSupplier isHealthy = () -> !calls.isFailing();
+        this.writes = writing(loops.calls(), calls, isHealthy);
+        this.renewals = writing(loops.calls(), renewing, ONE_AT_A_TIME);
+        this.gets =
+                viaLeader(
+                        loops.calls(),
+                        requests -> calls.query(call(EtcdProgram.READ, requests)),
+                        isHealthy);
         this.scans =
                 reading(
                         loops.scans(),
@@ -69,20 +78,28 @@ final class Routes {
         this.confirmations = reading(loops.scans(), scanning::query);
         this.staleReads = localScans(loops.scans());
         this.laterParts = localScans(loops.scans());
-        this.watches = batcher(loops.watches(), local(loops.watches(), KvNode.QueryPool.WATCHES));
+        this.watches =
+                batcher(
+                        loops.watches(),
+                        local(loops.watches(), KvNode.QueryPool.WATCHES),
+                        ONE_AT_A_TIME);
     }
 
-    private RequestBatcher writing(CallLoop loop, ProgramCalls program) {
-        return viaLeader(loop, requests -> program.write(new Write(requests)));
+    private RequestBatcher writing(
+            CallLoop loop, ProgramCalls program, BooleanSupplier mayOverlap) {
+        return viaLeader(loop, requests -> program.write(new Write(requests)), mayOverlap);
     }
 
     private RequestBatcher reading(
             CallLoop loop, Function<ProgramCall, CompletionStage<ByteString>> program) {
-        return viaLeader(loop, requests -> program.apply(call(EtcdProgram.READ, requests)));
+        return viaLeader(
+                loop, requests -> program.apply(call(EtcdProgram.READ, requests)), ONE_AT_A_TIME);
     }
 
     private RequestBatcher viaLeader(
-            CallLoop loop, Function<RequestBatch, CompletionStage<ByteString>> program) {
+            CallLoop loop,
+            Function<RequestBatch, CompletionStage<ByteString>> program,
+            BooleanSupplier mayOverlap) {
         return batcher(
                 loop,
                 requests ->
@@ -91,7 +108,8 @@ final class Routes {
                                         reply ->
                                                 decode(
                                                         Bytes.wrap(reply.toByteArray()),
-                                                        revisions::observeLinearizable)));
+                                                        revisions::observeLinearizable)),
+                mayOverlap);
     }
 
     private record Write(RequestBatch requests) implements BatchedWrite {
@@ -139,7 +157,8 @@ final class Routes {
 
     private RequestBatcher localScans(CallLoop loop) {
         RequestBatcher.Destination store = local(loop, KvNode.QueryPool.READS);
-        return batcher(loop, requests -> afterSpooling(loop, () -> store.call(requests)));
+        return batcher(
+                loop, requests -> afterSpooling(loop, () -> store.call(requests)), ONE_AT_A_TIME);
     }
 
     private RequestBatcher.Destination local(CallLoop loop, KvNode.QueryPool pool) {
@@ -152,9 +171,11 @@ final class Routes {
         };
     }
 
-    private RequestBatcher batcher(CallLoop loop, RequestBatcher.Destination destination) {
+    private RequestBatcher batcher(
+            CallLoop loop, RequestBatcher.Destination destination, BooleanSupplier mayOverlap) {
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
-        RequestBatcher batcher = new RequestBatcher(loop, bytesMax, buffers, destination);
+        RequestBatcher batcher =
+                new RequestBatcher(loop, bytesMax, buffers, destination, mayOverlap);
         all.add(batcher);
         return batcher;
     }

@@ -61,7 +61,8 @@ class FailuresTest {
                         CallLoop.of(loop, System::nanoTime),
                         1_000,
                         new BufferLimit(1 << 20, System::nanoTime),
-                        requests -> CompletableFuture.supplyAsync(this::fail, loop));
+                        requests -> CompletableFuture.supplyAsync(this::fail, loop),
+                        () -> false);
 
         assertThat(batcher.submit(new Request.AwaitDeletion())).failsWithin(TIMEOUT);
         assertThat(handled).succeedsWithin(TIMEOUT).isSameAs(error);

@@ -13,9 +13,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries a program call until it succeeds, fails permanently or times out. If an attempt gets no
- * response, its leader may be hanging, so a second (hedged) attempt is started in parallel; the
- * first reply counts.
+ * Retries a program call until it succeeds, fails permanently or times out. If an attempt of a read
+ * gets no response, a second (hedged) attempt is started in parallel; the first reply counts. A
+ * write, which may be large, is sent again only after its attempt has failed: the node fails one
+ * that is lost, or whose leader is replaced.
  *
  * <p>A write fails with an unknown outcome unless every attempt was refused, or a refusal was
  * stored in the session as the write's result. It is not repeated once no client waits for it.
@@ -162,6 +163,10 @@ final class HedgedCall<A> {
             onAbandoned();
             return;
         }
+        if (writes && unanswered > 0) {
+            attemptAfter(hedgeDelayMillis);
+            return;
+        }
         unanswered++;
         attemptAfter(hedgeDelayMillis * unanswered);
         call.send().whenCompleteAsync(this::onResponse, loop);
@@ -218,16 +223,10 @@ final class HedgedCall<A> {
             attemptAfter(BACKOFF.delayMillis(++failedAttempts));
         } else if (!isOutcomeUnknown()) {
             fail(why.toBuilder());
-        } else if (unanswered == 0 && why.getCode().startsWith(KvErrorCode.INVALID)) {
+        } else if (why.getCode().startsWith(KvErrorCode.INVALID)) {
             // This attempt was refused as invalid, as every retry would be, so no retry can reveal
             // whether an earlier attempt took effect. Give up now, since other writes are waiting.
             fail(why.toBuilder().setOutcomeUnknown(true));
-        } else if (!anyUnknown) {
-            // The outcome is unknown only because attempts are still in flight, so wait for them.
-            // Further attempts would keep it unknown for longer.
-            attemptAfter(
-                    Math.max(
-                            HEDGE_DELAY_MILLIS, TIMEOUT.minusNanos(elapsedNanos()).toMillis() + 1));
         }
     }
 

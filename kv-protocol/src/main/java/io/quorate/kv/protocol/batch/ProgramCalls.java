@@ -1,6 +1,7 @@
 package io.quorate.kv.protocol.batch;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -14,14 +15,17 @@ import io.quorate.kv.v1.SessionCall;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Calls programs, with retries for up to 10 s. Call it only on its {@link CallLoop}, where the
- * results complete too; a failure is a {@link KvFailure}. Writes must be made one at a time. They
- * share a session, so each takes effect once, however often it is retried.
+ * results complete too; a failure is a {@link KvFailure}. Each write takes effect once, however
+ * often it is retried. Writes that are made one at a time share a session, so none takes effect
+ * after a later one. Writes that overlap get a session each, and have no order.
  */
 public final class ProgramCalls {
 
@@ -38,9 +42,24 @@ public final class ProgramCalls {
     private final KvService service;
     private final CallLoop loop;
     private final Duration unknownTimeout;
-    private long session = NO_SESSION;
-    private long sequence;
-    private long renewedNanos;
+
+    /** The sessions without an open write, the one used last first. */
+    private final Deque<Session> idle = new ArrayDeque<>();
+
+    private volatile boolean isFailing;
+
+    /** A session, which has one open write at a time. */
+    private final class Session {
+        long id = NO_SESSION;
+        long sequence;
+        long renewedNanos;
+
+        void use(long opened) {
+            id = opened;
+            sequence = 0;
+            renewedNanos = loop.nanoTime();
+        }
+    }
 
     public ProgramCalls(KvService service, CallLoop loop) {
         this(service, loop, HedgedCall.TIMEOUT);
@@ -50,6 +69,7 @@ public final class ProgramCalls {
         this.service = service;
         this.loop = loop;
         this.unknownTimeout = unknownTimeout;
+        idle.push(new Session());
     }
 
     /**
@@ -63,6 +83,20 @@ public final class ProgramCalls {
     /** Whether a failure is caused by an outage, so that other calls would fail in the same way. */
     public static boolean isOutage(ErrorDetail why) {
         return HedgedCall.isTransient(why) && !why.getRecorded();
+    }
+
+    /**
+     * Whether the last attempt that has ended has failed. Further calls would then only add to the
+     * retries.
+     */
+    public boolean isFailing() {
+        return isFailing;
+    }
+
+    private <Q extends Message, A extends Message> CompletionStage<A> attempt(
+            KvMethod<Q, A> method, Q request) {
+        return service.call(method, request)
+                .whenComplete((reply, failure) -> isFailing = failure != null);
     }
 
     /** Runs a short linearizable query. */
@@ -81,7 +115,7 @@ public final class ProgramCalls {
     }
 
     private CompletionStage<ByteString> sendQuery(ProgramCall call) {
-        return service.call(KvMethod.QUERY, QueryRequest.newBuilder().setProgramCall(call).build())
+        return attempt(KvMethod.QUERY, QueryRequest.newBuilder().setProgramCall(call).build())
                 .thenApply(QueryReply::getReply);
     }
 
@@ -93,8 +127,9 @@ public final class ProgramCalls {
         openSession()
                 .thenAccept(
                         opened -> {
-                            if (session == NO_SESSION) {
-                                use(opened);
+                            Session next = idle.peek();
+                            if (next != null && next.id == NO_SESSION) {
+                                next.use(opened);
                             }
                         });
     }
@@ -122,11 +157,16 @@ public final class ProgramCalls {
      * dropped. It fails once the write is abandoned.
      */
     public CompletionStage<ByteString> write(BatchedWrite call) {
-        if (session == NO_SESSION
-                || loop.nanoTime() - renewedNanos > SESSION_TIMEOUT.toNanos() / 2) {
-            return inNewSession(call);
+        Session session = idle.isEmpty() ? new Session() : idle.pop();
+        return write(session, call).whenComplete((reply, failure) -> idle.push(session));
+    }
+
+    private CompletionStage<ByteString> write(Session session, BatchedWrite call) {
+        if (session.id == NO_SESSION
+                || loop.nanoTime() - session.renewedNanos > SESSION_TIMEOUT.toNanos() / 2) {
+            return inNewSession(session, call);
         }
-        return inSession(call)
+        return inSession(session, call)
                 .exceptionallyCompose(
                         failure -> {
                             ErrorDetail why = KvFailure.of(failure).detail();
@@ -135,17 +175,17 @@ public final class ProgramCalls {
                             // expired, and a new session could not deduplicate it.
                             return why.getCode().equals(KvErrorCode.SESSION_EXPIRED)
                                             && !why.getOutcomeUnknown()
-                                    ? inNewSession(call)
+                                    ? inNewSession(session, call)
                                     : CompletableFuture.failedStage(failure);
                         });
     }
 
-    private CompletionStage<ByteString> inNewSession(BatchedWrite call) {
+    private CompletionStage<ByteString> inNewSession(Session session, BatchedWrite call) {
         return openSession()
                 .thenCompose(
                         opened -> {
-                            use(opened);
-                            return inSession(call);
+                            session.use(opened);
+                            return inSession(session, call);
                         });
     }
 
@@ -155,21 +195,15 @@ public final class ProgramCalls {
                         .setOpenSession(
                                 OpenSession.newBuilder().setLeaseMillis(SESSION_TIMEOUT.toMillis()))
                         .build();
-        return HedgedCall.readOnly(loop, () -> service.call(KvMethod.WRITE, request))
+        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request))
                 .thenApply(WriteReply::getVersion);
     }
 
-    private void use(long newSession) {
-        session = newSession;
-        sequence = 0;
-        renewedNanos = loop.nanoTime();
-    }
-
-    private CompletionStage<ByteString> inSession(BatchedWrite write) {
-        return HedgedCall.write(loop, unknownTimeout, new WriteAttempts(write))
+    private CompletionStage<ByteString> inSession(Session session, BatchedWrite write) {
+        return HedgedCall.write(loop, unknownTimeout, new WriteAttempts(session, write))
                 .thenApply(
                         reply -> {
-                            renewedNanos = loop.nanoTime();
+                            session.renewedNanos = loop.nanoTime();
                             write.onWritten(reply.getVersion());
                             return reply.getReply();
                         });
@@ -182,10 +216,12 @@ public final class ProgramCalls {
      * and number only while all its attempts were refused.
      */
     private final class WriteAttempts implements HedgedCall.Attempts<WriteReply> {
+        private final Session session;
         private final BatchedWrite write;
         private @Nullable WriteRequest request;
 
-        WriteAttempts(BatchedWrite write) {
+        WriteAttempts(Session session, BatchedWrite write) {
+            this.session = session;
             this.write = write;
         }
 
@@ -200,9 +236,9 @@ public final class ProgramCalls {
         @Override
         public CompletionStage<WriteReply> send() {
             if (request == null) {
-                request = numbered(write.call());
+                request = numbered(session, write.call());
             }
-            return service.call(KvMethod.WRITE, request);
+            return attempt(KvMethod.WRITE, request);
         }
     }
 
@@ -211,13 +247,13 @@ public final class ProgramCalls {
      * the session reject them from then on. So an earlier write that was given up cannot take
      * effect after this write.
      */
-    private WriteRequest numbered(ProgramCall call) {
-        sequence++;
+    private static WriteRequest numbered(Session session, ProgramCall call) {
+        long sequence = ++session.sequence;
         return WriteRequest.newBuilder()
                 .setProgramCall(call)
                 .setSession(
                         SessionCall.newBuilder()
-                                .setSession(session)
+                                .setSession(session.id)
                                 .setSequence(sequence)
                                 .setAcknowledged(sequence - 1))
                 .build();

@@ -87,14 +87,40 @@ class ProgramCallsTest {
         sendInSession();
         batch.abandoned.add("a");
 
+        service.fail(1, true);
         service.timer.run();
         service.fail(2, false);
         service.timer.run();
-        service.fail(1, true);
-        service.fail(3, false);
-        service.timer.run();
 
-        assertThat(service.requests.subList(1, 5)).containsOnly(service.requests.get(1));
+        assertThat(service.requests.subList(1, 4)).containsOnly(service.requests.get(1));
+    }
+
+    @Test
+    void lateWriteIsNotSentAgain() {
+        CompletionStage<ByteString> write = sendInSession();
+
+        for (int second = 1; second < 10; second++) {
+            service.nanos = TimeUnit.SECONDS.toNanos(second);
+            service.timer.run();
+        }
+        service.answer(1, 8);
+
+        assertThat(service.requests).hasSize(2);
+        assertThat(write).isCompleted();
+    }
+
+    /** In one session, the second write would acknowledge the first, which then could not run. */
+    @Test
+    void overlappingWritesHaveASessionEach() {
+        sendInSession();
+        calls.write(new Batch());
+        service.answer(2, 8);
+        service.answer(1, 9);
+
+        calls.write(new Batch());
+
+        assertThat(service.sessionOf(3)).isEqualTo(numbered(8, 1));
+        assertThat(service.sessionOf(4)).isEqualTo(numbered(7, 2));
     }
 
     @Test

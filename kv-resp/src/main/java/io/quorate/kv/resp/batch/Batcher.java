@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Batches the jobs of one kind of {@link Access}. A {@link BatchPacer} decides when each batch is
- * sent.
+ * sent. Batches may overlap, since a {@link Pipeline} is in only one of them.
  */
 final class Batcher {
 
@@ -47,8 +48,9 @@ final class Batcher {
             CallLoop loop,
             Access access,
             int bytesMax,
-            Function<Batch, CompletionStage<ByteString>> program) {
-        this.pacer = new BatchPacer(loop, this::send);
+            Function<Batch, CompletionStage<ByteString>> program,
+            BooleanSupplier mayOverlap) {
+        this.pacer = new BatchPacer(loop, this::send, mayOverlap);
         this.access = access;
         this.bytesMax = bytesMax;
         this.program = program;

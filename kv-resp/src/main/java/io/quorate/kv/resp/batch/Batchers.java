@@ -7,6 +7,7 @@ import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.resp.program.data.Access;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /**
  * The batchers of one event loop, one for each kind of {@link Access}. So the writes, reads and
@@ -51,10 +52,18 @@ public final class Batchers {
         this.unitBytesMax = node.limits().commandBytesMax() - FRAMING_BYTES;
         this.failedCalls = new FailedCalls(service);
         ProgramCalls calls = kind.apply(failedCalls, loop);
-        this.writes = new Batcher(loop, Access.WRITE, bytesMax, calls::write);
-        this.reads = new Batcher(loop, Access.READ, bytesMax, batch -> calls.query(batch.call()));
+        BooleanSupplier isHealthy = () -> !calls.isFailing();
+        this.writes = new Batcher(loop, Access.WRITE, bytesMax, calls::write, isHealthy);
+        this.reads =
+                new Batcher(
+                        loop, Access.READ, bytesMax, batch -> calls.query(batch.call()), isHealthy);
         this.searches =
-                new Batcher(loop, Access.SEARCH, bytesMax, batch -> calls.search(batch.call()));
+                new Batcher(
+                        loop,
+                        Access.SEARCH,
+                        bytesMax,
+                        batch -> calls.search(batch.call()),
+                        () -> false);
         LargeCall.Route route =
                 new LargeCall.Route(
                         node,
@@ -64,7 +73,11 @@ public final class Batchers {
                         Math.min(bytesMax, unitBytesMax / 2));
         this.large =
                 new Batcher(
-                        loop, Access.LARGE, bytesMax, batch -> new LargeCall(route, batch).start());
+                        loop,
+                        Access.LARGE,
+                        bytesMax,
+                        batch -> new LargeCall(route, batch).start(),
+                        () -> false);
     }
 
     /** The size above which a unit does not fit into one command of the log. */

@@ -58,7 +58,7 @@ class SharedReadsRaceTest {
     private static final class Node {
         final Answers engine = new Answers();
         final AtomicLong written = new AtomicLong();
-        final SharedReads reads = new SharedReads(this::requestIndex, Runnable::run);
+        final SharedReads reads = new SharedReads(this::requestIndex, Runnable::run, () -> 0);
         final Queue<CompletableFuture<Boolean>> areFresh = new ConcurrentLinkedQueue<>();
 
         CompletionStage<ReadResult> requestIndex() {

@@ -93,7 +93,8 @@ class RequestBatcherRaceTest {
                         loop,
                         1 << 10,
                         buffers,
-                        batch -> CompletableFuture.supplyAsync(() -> reply(batch), loop));
+                        batch -> CompletableFuture.supplyAsync(() -> reply(batch), loop),
+                        () -> false);
 
         Reply reply(RequestBatch batch) {
             List<Result> results = new ArrayList<>();
