@@ -58,6 +58,11 @@ public final class PeerExchange implements NodeService {
     /** How long the changes of replicas are gathered for one announcement. */
     private static final long ANNOUNCEMENT_MILLIS = 10;
 
+    /**
+     * The reading of a clock counts only if the poll took less. A queue would make it seem behind.
+     */
+    private static final long CLOCK_POLL_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
     /** The polls over one connection to a peer. */
     private static final class Polls {
         final long connection;
@@ -67,10 +72,17 @@ public final class PeerExchange implements NodeService {
         int sent;
         boolean answered;
 
+        /** When the recent requests were sent, by their IDs. */
+        final Map<Long, Long> recent = new HashMap<>();
+
         Polls(long connection, long lastId) {
             this.connection = connection;
             this.acceptedId = lastId;
             this.sentId = lastId;
+        }
+
+        void forgetOld(long nowNanos) {
+            recent.values().removeIf(nanos -> nowNanos - nanos > CLOCK_POLL_NANOS_MAX);
         }
 
         boolean isNew() {
@@ -166,6 +178,8 @@ public final class PeerExchange implements NodeService {
         peer.sent++;
         peer.sentId = ++lastId;
         peer.sentNanos = scheduler.nanoTime();
+        peer.forgetOld(peer.sentNanos);
+        peer.recent.put(lastId, peer.sentNanos);
         sender.send(
                 ReservedGroups.NODE_INFO,
                 to,
@@ -224,7 +238,12 @@ public final class PeerExchange implements NodeService {
         if (peer != null
                 && info.getRequestId() > peer.acceptedId
                 && info.getRequestId() <= peer.sentId) {
-            directory.record(from, peer.connection, info);
+            peer.forgetOld(scheduler.nanoTime());
+            boolean isPrompt = peer.recent.containsKey(info.getRequestId());
+            directory.record(
+                    from,
+                    peer.connection,
+                    isPrompt ? info : info.toBuilder().clearClockMillis().build());
             peer.acceptedId = info.getRequestId();
             peer.answered = true;
         }

@@ -144,6 +144,23 @@ class PeerExchangeTest {
     }
 
     @Test
+    void responseThatHasWaitedInAQueueIsNoReadingOfAClock() {
+        List<Long> readings = new ArrayList<>();
+        peers.start(2, 0, FEATURE);
+        peers.lost = envelope -> envelope.kind() == PeerSender.RESPONSE;
+        directory.onClock((peer, millis) -> readings.add(millis));
+        peers.advance(300);
+        List<Envelope> queued = List.copyOf(peers.sent);
+
+        peers.advance(2_500);
+        queued.forEach(peers::deliver);
+        peers.advance(10);
+
+        assertThat(directory.allSupport(FEATURE, BOTH)).isTrue();
+        assertThat(readings).isEmpty();
+    }
+
+    @Test
     void nodesExchangeOneKindOfMessageOnceASecond() {
         peers.start(2, 0);
         peers.advance(1_000);
