@@ -129,7 +129,7 @@ public sealed interface Input<M> {
      * timeout. A core that does so must first check, as with a pre-vote, that a quorum has lost the
      * leader too.
      *
-     * @param round how many turns it has had before
+     * @param round how many turns it has had since a voter last lost the leader
      */
     record Campaign<M>(int round) implements Input<M> {
         @Override

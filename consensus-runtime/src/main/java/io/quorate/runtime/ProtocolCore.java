@@ -68,7 +68,10 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
         return 0;
     }
 
-    /** The shortest election timeout, in ticks; 0 if the core must never be put to sleep. */
+    /**
+     * The shortest election timeout, in ticks; 0 if the core must never be put to sleep. It is the
+     * configured one at first, and may grow with {@link Input.RoundTrip}.
+     */
     default int electionTicks() {
         return 0;
     }

@@ -27,6 +27,7 @@ final class Candidate implements Role {
     private final Map<NodeId, Boolean> votes = new TreeMap<>();
     private final long timeoutTicks;
     private long elapsedTicks;
+    private boolean isInTurn;
 
     private Candidate(RaftNode node, boolean isPreVote, long ownVoteLsn) {
         this.node = node;
@@ -116,6 +117,21 @@ final class Candidate implements Role {
     @Override
     public void onPeerAlive(NodeId peer, Effects<RaftMessage> effects) {
         node.follow(Optional.empty(), effects);
+    }
+
+    /** Marks a pre-vote that a hint has started. Other voters got that hint at the same time. */
+    void onTurn() {
+        isInTurn = true;
+    }
+
+    /**
+     * Of two such pre-votes that cross, one ends, or both would succeed and split the vote. A
+     * pre-vote after a timeout goes on, since its rival may never reach a quorum.
+     */
+    void onPreVoted(NodeId rival, boolean hasNewerLog, Effects<RaftMessage> effects) {
+        if (isInTurn && (hasNewerLog || rival.compareTo(node.self()) < 0)) {
+            node.follow(Optional.empty(), effects);
+        }
     }
 
     private void countOwnVote(Effects<RaftMessage> effects) {

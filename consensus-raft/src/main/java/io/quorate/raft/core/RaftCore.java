@@ -160,6 +160,9 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
                 && Priority.takesTurn(round, node.config().elections().priority())
                 && node.eligibility().mayCampaign()) {
             node.campaign(effects);
+            if (node.role() instanceof Candidate candidate) {
+                candidate.onTurn();
+            }
         }
     }
 

@@ -55,6 +55,11 @@ final class Voting {
                         && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex());
         if (granted && node.role() instanceof Follower follower) {
             follower.preVoted();
+        } else if (granted && node.role() instanceof Candidate candidate) {
+            boolean hasNewerLog =
+                    request.lastLogTerm() != node.log().lastTerm()
+                            || request.lastLogIndex() != node.log().lastIndex();
+            candidate.onPreVoted(from, hasNewerLog, effects);
         }
         noteIfOlder(request.lastLogTerm(), request.lastLogIndex());
         long term = granted ? request.term() : terms.current();

@@ -41,6 +41,18 @@ class HintsTest {
     }
 
     @Test
+    void ofTwoPreVotesThatCrossOnlyOneGoesOn() {
+        TestNode node =
+                follower(USUAL).step(new Input.LeaderDown<>()).step(new Input.Campaign<>(0));
+
+        assertThat(grantsPreVote(node)).isTrue();
+        assertThat(node.role()).as("beside a higher ID").isEqualTo("pre-candidate");
+        assertThat(node.receive(3, new RaftMessage.PreVote(2, 2, 1)).role())
+                .as("beside a newer log")
+                .isEqualTo("follower");
+    }
+
+    @Test
     void withoutPreVoteTheHintIsIgnored() {
         TestNode node =
                 follower(TestNode.config(false, true))

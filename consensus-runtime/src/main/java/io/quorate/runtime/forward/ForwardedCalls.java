@@ -266,7 +266,10 @@ public final class ForwardedCalls implements AutoCloseable {
             return false;
         }
         openBytes -= call.bytes;
-        fail(call, new NoAnswer(isLate ? "timed out" : "it no longer leads", true), actions);
+        fail(
+                call,
+                new NoAnswer(isLate ? "timed out" : "it is no longer known to lead", true),
+                actions);
         return true;
     }
 

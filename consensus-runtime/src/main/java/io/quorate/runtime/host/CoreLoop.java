@@ -131,7 +131,12 @@ final class CoreLoop<M> implements Loop<M> {
         this.probes = new LivenessProbes<>(core, this, outbox, electionTicks);
         this.failOver =
                 new FailOver<>(
-                        context, core, this, spec.tick().toNanos(), hasLeases ? electionTicks : 0);
+                        context,
+                        core,
+                        this,
+                        probes,
+                        spec.tick().toNanos(),
+                        hasLeases ? electionTicks : 0);
         this.board =
                 new StatusBoard(
                         spec, context, lanes, core, pipeline, snapshots, probes, owner.listener);
@@ -160,7 +165,7 @@ final class CoreLoop<M> implements Loop<M> {
                                 snapshots,
                                 stalls,
                                 owner.state));
-        this.hostMessages = new HostMessageRouter(handshake, snapshots, sleep, probes);
+        this.hostMessages = new HostMessageRouter(handshake, snapshots, sleep, probes, failOver);
     }
 
     // ---- lifecycle ----
@@ -250,8 +255,14 @@ final class CoreLoop<M> implements Loop<M> {
         onLoop(() -> pipeline.runIfIdle(task));
     }
 
+    /** A sleeping replica asks its node about its leader when it wakes. */
     void onPeerDown(NodeId peer) {
-        onLoop(() -> failOver.onPeerDown(peer));
+        onLoop(
+                () -> {
+                    if (!sleep.isAsleep()) {
+                        failOver.onPeerDown(peer);
+                    }
+                });
     }
 
     /** Whether an envelope counts; see {@link BootHandshake#isRecordedBoot}. */

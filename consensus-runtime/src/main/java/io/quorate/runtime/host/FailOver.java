@@ -14,8 +14,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Replaces a leader whose connections have closed, without waiting for the election timeout. The
  * remaining voters campaign in turns, in an order that each computes alike, so that they do not
- * split the vote. If a few rounds elect nobody, the core's own timeout takes over. Used on the loop
- * lane.
+ * split the vote. Each tells the others when it has lost the leader, and the turns then begin anew,
+ * since it has refused until then. If a few rounds elect nobody, the core's own timeout takes over.
+ * Used on the loop lane.
  *
  * @param <M> the core's messages
  */
@@ -29,12 +30,15 @@ final class FailOver<M> {
     private final EngineContext context;
     private final ProtocolCore<M> core;
     private final Loop<M> loop;
+    private final LivenessProbes<M> probes;
     private final long tickNanos;
     private final int promiseTicks;
 
     private long epoch;
     private int candidates;
+    private int place;
     private int round = ROUNDS;
+    private long promisedTicks;
     private long untilTurnTicks;
 
     /**
@@ -44,11 +48,13 @@ final class FailOver<M> {
             EngineContext context,
             ProtocolCore<M> core,
             Loop<M> loop,
+            LivenessProbes<M> probes,
             long tickNanos,
             int promiseTicks) {
         this.context = context;
         this.core = core;
         this.loop = loop;
+        this.probes = probes;
         this.tickNanos = tickNanos;
         this.promiseTicks = promiseTicks;
     }
@@ -59,12 +65,30 @@ final class FailOver<M> {
             return;
         }
         loop.step(new Input.LeaderDown<>());
-        int place = order(status.membership().voters(), peer).indexOf(context.self());
+        List<NodeId> order = order(status.membership().voters(), peer);
+        place = order.indexOf(context.self());
         if (place >= 0) {
             epoch = status.epoch();
-            candidates = status.membership().voters().size() - 1;
-            round = 0;
-            untilTurnTicks = 1 + promiseTicks + place * turnTicks();
+            candidates = order.size();
+            promisedTicks = promiseTicks == 0 ? 0 : promiseTicks + 1;
+            order.remove(place);
+            order.forEach(voter -> probes.announce(voter, epoch));
+            beginTurns();
+        }
+    }
+
+    /** Called when another voter has lost the leader of this node's epoch. */
+    void onAnnouncement() {
+        if (round < ROUNDS) {
+            beginTurns();
+        }
+    }
+
+    private void beginTurns() {
+        round = 0;
+        untilTurnTicks = promisedTicks + place * turnTicks();
+        if (untilTurnTicks == 0) {
+            takeTurn();
         }
     }
 
@@ -86,9 +110,13 @@ final class FailOver<M> {
 
     /** Called before the core gets a tick. */
     void onTick() {
-        if (round == ROUNDS || --untilTurnTicks > 0) {
-            return;
+        promisedTicks = Math.max(0, promisedTicks - 1);
+        if (round < ROUNDS && --untilTurnTicks <= 0) {
+            takeTurn();
         }
+    }
+
+    private void takeTurn() {
         CoreStatus status = core.status();
         if (status.epoch() != epoch || status.leader().isPresent()) {
             round = ROUNDS;

@@ -40,6 +40,11 @@ final class HostMessages {
     /** Declines an offered snapshot, or aborts its transfer from either side. */
     static final int DECLINED = 5;
 
+    /** See {@link #isLiveness}. */
+    static final int PROBE = DECLINED;
+
+    static final int PROBE_ANSWER = HostMessages.RECEIVED;
+
     /** Announces the sender's current boot. */
     static final int INTRODUCTION = 6;
 
@@ -211,12 +216,12 @@ final class HostMessages {
     }
 
     /**
-     * Whether an envelope is one of the {@link LivenessProbes}. A probe is a {@link #DECLINED}, and
-     * its answer a {@link #RECEIVED}, whose position is negative: release 0.4.0 ignores those, but
+     * Whether an envelope is one of the {@link LivenessProbes}. They share their kinds with
+     * messages about snapshots, but have a negative position: release 0.4.0 ignores those, while it
      * logs an unknown kind.
      */
     static boolean isLiveness(Envelope envelope) {
-        return (envelope.kind() == DECLINED || envelope.kind() == RECEIVED)
+        return (envelope.kind() == PROBE || envelope.kind() == PROBE_ANSWER)
                 && envelope.payload().size() == Long.BYTES
                 && envelope.payload().getLong(0) < 0;
     }

@@ -67,25 +67,36 @@ final class LivenessProbes<M> {
                 if (silentTicks > electionTicks / 2
                         && silentTicks <= (long) TIMEOUTS_MAX * electionTicks) {
                     probedTick = now;
-                    send(peer.id(), HostMessages.DECLINED, status.epoch());
+                    send(peer.id(), HostMessages.PROBE, status.epoch());
                 }
             }
         }
     }
 
-    /** Handles a probe or its answer. */
-    void onMessage(Envelope envelope) {
+    /**
+     * Handles a probe or an answer, and returns whether it is an answer that {@link #announce} has
+     * sent in this node's epoch.
+     */
+    boolean onMessage(Envelope envelope) {
         CoreStatus status = core.status();
-        boolean isAnswer = envelope.kind() == HostMessages.RECEIVED;
-        if (electionTicks > 0
-                && status.epoch() == HostMessages.readLiveness(envelope.payload())
-                && status.leading() == isAnswer) {
-            aliveTicks.put(envelope.from(), now);
-            loop.step(new Input.PeerAlive<>(envelope.from()));
-            if (!isAnswer) {
-                send(envelope.from(), HostMessages.RECEIVED, status.epoch());
-            }
+        boolean isAnswer = envelope.kind() == HostMessages.PROBE_ANSWER;
+        if (electionTicks == 0 || status.epoch() != HostMessages.readLiveness(envelope.payload())) {
+            return false;
         }
+        if (status.leading() != isAnswer) {
+            return isAnswer;
+        }
+        aliveTicks.put(envelope.from(), now);
+        loop.step(new Input.PeerAlive<>(envelope.from()));
+        if (!isAnswer) {
+            send(envelope.from(), HostMessages.PROBE_ANSWER, status.epoch());
+        }
+        return false;
+    }
+
+    /** Tells another follower that this node has lost the leader, by an answer to no probe. */
+    void announce(NodeId to, long epoch) {
+        outbox.send(Channel.MESSAGES, to, HostMessages.PROBE_ANSWER, HostMessages.liveness(epoch));
     }
 
     /**

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * restores the state machine from it on the apply lane. While it waits for its own disk, it reports
  * that to the sender, and neither side times out.
  *
- * <p>Bytes are requested again only if they are late, and something that was sent after them has
- * arrived: a later chunk, or the offer, which the sender keeps repeating.
+ * <p>Bytes are requested again only if they are late, and something else has arrived on their
+ * channel: a later chunk, or the offer, which the sender keeps repeating.
  */
 final class SnapshotReceiver {
 
@@ -201,9 +201,7 @@ final class SnapshotReceiver {
             return;
         }
         if (!chunk.continues(transfer.snapshot, transfer.window.received())) {
-            transfer.hasGap |=
-                    chunk.position() == transfer.snapshot.position()
-                            && chunk.offset() > transfer.window.received();
+            onMisplaced(transfer, chunk);
             return;
         }
         transfer.hasGap = false;
@@ -212,6 +210,18 @@ final class SnapshotReceiver {
         unwrittenBytes.addAndGet(chunk.bytes().size());
         lanes.background(() -> write(transfer, chunk));
         proceed(transfer);
+    }
+
+    /** A copy of an earlier chunk postpones the retry, since the next chunk waits behind it. */
+    private void onMisplaced(Incoming transfer, HostMessages.Chunk chunk) {
+        if (chunk.position() != transfer.snapshot.position()) {
+            return;
+        }
+        if (chunk.offset() > transfer.window.received()) {
+            transfer.hasGap = true;
+        } else {
+            timer.onProgress(lanes.nanoTime());
+        }
     }
 
     private void proceed(Incoming transfer) {

@@ -81,8 +81,8 @@ class RaftLinksTest {
                         "followers wait for their timeout",
                         "DEAD_LEADER",
                         "host/FailOver",
-                        "round = 0;",
-                        "round = ROUNDS;"),
+                        "loop.step(new Input.Campaign<>(round++));",
+                        "round++;"),
                 arguments(
                         "one follower deposes the leader",
                         "BROKEN_LINK",
