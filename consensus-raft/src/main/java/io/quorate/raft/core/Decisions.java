@@ -23,6 +23,7 @@ final class Decisions {
 
     private final RaftLog log;
     private final Loads loads;
+    private final Configurations configurations;
     private final long aheadBytesMax;
     private long handed;
     private long applied;
@@ -39,9 +40,10 @@ final class Decisions {
 
     private long countedDurable;
 
-    Decisions(RaftLog log, Loads loads, long aheadBytesMax) {
+    Decisions(RaftLog log, Loads loads, Configurations configurations, long aheadBytesMax) {
         this.log = log;
         this.loads = loads;
+        this.configurations = configurations;
         this.aheadBytesMax = aheadBytesMax;
     }
 
@@ -110,13 +112,14 @@ final class Decisions {
     }
 
     /**
-     * A configuration waits for its sync, since a restart finds the members only in the log. The
-     * limit on bytes makes a slow disk hold the leader back, before its records fill the memory.
+     * All entries wait while the newest configuration is not durable, since a restart finds the
+     * members, and so the quorum that has committed them, only in the log. The limit on bytes makes
+     * a slow disk hold the leader back, before its records fill the memory.
      */
     private boolean mayHandOver(Entry entry) {
         return entry.index() <= log.durableIndex()
                 || (log.durableIndex() >= leadingFrom
-                        && entry.kind() == Entry.Kind.COMMAND
+                        && log.durableIndex() >= configurations.latest().index()
                         && unsyncedBytes < aheadBytesMax);
     }
 

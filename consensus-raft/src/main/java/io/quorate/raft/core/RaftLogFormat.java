@@ -6,6 +6,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.SnapshotInfo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -102,6 +103,7 @@ public final class RaftLogFormat implements LogFormat {
 
         private final TreeMap<Long, Entry> entries = new TreeMap<>();
         private HardState state = HardState.NONE;
+        private final Map<Long, HardState> statesOfTerms = new TreeMap<>();
         private @Nullable Configuration bootstrap;
         private long base;
 
@@ -115,6 +117,7 @@ public final class RaftLogFormat implements LogFormat {
         @Override
         public void onHardState(HardState hardState) {
             state = hardState;
+            statesOfTerms.put(state.currentTerm(), state);
         }
 
         @Override
@@ -134,6 +137,15 @@ public final class RaftLogFormat implements LogFormat {
                         "the log begins after " + base + ", and the snapshot ends at " + index);
             }
             List<Bytes> records = new ArrayList<>();
+            // The vote in the last entry's term shows whether the state may be ahead of the log.
+            HardState earlier =
+                    statesOfTerms.get(
+                            entries.isEmpty() ? term : entries.lastEntry().getValue().term());
+            if (earlier != null
+                    && earlier.currentTerm() < state.currentTerm()
+                    && earlier.votedFor().isPresent()) {
+                records.add(Records.hardState(earlier));
+            }
             if (state.bootCount() > 0) {
                 records.add(Records.hardState(state));
             }

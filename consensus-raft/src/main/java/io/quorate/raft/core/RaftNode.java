@@ -62,8 +62,9 @@ final class RaftNode {
         this.takeoverPause = new TakeoverPause(config.timing().electionTicksMin());
         this.transferOutcome = new TransferOutcome(takeoverPause);
         this.log = new RaftLog(journal, config.retention().cachedBytesMax());
-        this.decisions = new Decisions(log, loads, config.flow().applyAheadBytesMax());
         this.configurations = new Configurations(initial);
+        this.decisions =
+                new Decisions(log, loads, configurations, config.flow().applyAheadBytesMax());
         this.snapshots = new Snapshots(config, log, loads, configurations, terms, decisions);
         this.leasePromise =
                 new LeasePromise(

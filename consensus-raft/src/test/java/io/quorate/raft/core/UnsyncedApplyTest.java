@@ -95,6 +95,33 @@ class UnsyncedApplyTest {
         assertThat(node.durable().effects.decided).containsExactly(2L);
     }
 
+    /** The members that the log shows after a crash might not commit without this node. */
+    @Test
+    void commandsBeforeAChangeOfMembersWaitForItsSyncToo() {
+        TestNode node =
+                leader().forget()
+                        .propose(1, "a")
+                        .change(7, 0, TestNode.withLearners(3, 4))
+                        .accept(2)
+                        .accept(3);
+
+        assertThat(node.effects.decided).isEmpty();
+        assertThat(node.durable().effects.commands).containsExactly("a");
+    }
+
+    @Test
+    void aRepairOfItsLogKeepsTheVoteThatShowsItHasLed() {
+        TestNode node = crashed().receive(2, TestNode.append(5, 1, 1, 1)).durable();
+        RaftLogFormat format = new RaftLogFormat();
+        List<Bytes> repaired =
+                format.compact(
+                        node.effects.records.stream().map(format::outline).toList(),
+                        Optional.empty());
+
+        assertThat(node.restartedWith(repaired, 1, Optional.empty(), 3).core.status().decided())
+                .isEqualTo(3);
+    }
+
     @Test
     void aSlowDiskHoldsTheLeaderBackAtTheLimit() {
         RaftConfig usual = TestNode.config(false, false);
