@@ -11,6 +11,7 @@ import io.quorate.runtime.Effects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -295,6 +296,10 @@ final class Candidate {
      */
     void changeHolders() {
         fetchRetries++;
+    }
+
+    boolean hasOneHolder(long slot) {
+        return Objects.requireNonNull(reported.get(slot)).holders.size() == 1;
     }
 
     /**

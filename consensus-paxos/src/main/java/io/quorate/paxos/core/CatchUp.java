@@ -28,8 +28,6 @@ final class CatchUp {
     /** How many ticks a slot may be missing before this node requests it. */
     private static final int REQUEST_DELAY_TICKS = 2;
 
-    private static final int BUSY_PEER_TIMEOUTS = 8;
-
     private final PaxosConfig config;
     private final Acceptor acceptor;
     private final Learner learner;
@@ -144,6 +142,7 @@ final class CatchUp {
     }
 
     void onPeerDown(NodeId peer) {
+        lastSender = peer.equals(lastSender) ? null : lastSender;
         if (request.peer().equals(Optional.of(peer))) {
             request.end();
         }
@@ -186,14 +185,11 @@ final class CatchUp {
         }
     }
 
-    /**
-     * A peer that has just spoken is likely to be silent only because its reply is large. A leader
-     * needs no such credit, since the host reports that it is alive.
-     */
+    /** A leader needs no credit for a large reply, since the host reports that it is alive. */
     private int silenceTimeouts(NodeId peer) {
         boolean leads =
                 acceptor.promised() != Ballot.NONE && Ballot.node(acceptor.promised()).equals(peer);
-        return peer.equals(lastSender) && !leads ? BUSY_PEER_TIMEOUTS : 1;
+        return peer.equals(lastSender) && !leads ? ValueRequest.BUSY_PEER_TIMEOUTS : 1;
     }
 
     void onLearned(NodeId from, Learned learned, Effects<PaxosMessage> effects) {

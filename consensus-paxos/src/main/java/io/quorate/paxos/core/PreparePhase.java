@@ -41,6 +41,12 @@ final class PreparePhase {
     private final ValueRequest request;
     private @Nullable Candidate running;
 
+    /**
+     * Whether the last request went to the only node that has the values, so that giving up would
+     * only fetch them again.
+     */
+    private boolean awaitsSoleHolder;
+
     PreparePhase(NodeState node) {
         this.node = node;
         this.request = new ValueRequest(node);
@@ -95,6 +101,7 @@ final class PreparePhase {
                 promised);
         check(running == null, "prepared before proposing: two attempts at once");
         running = started;
+        awaitsSoleHolder = false;
     }
 
     void end() {
@@ -204,7 +211,9 @@ final class PreparePhase {
         for (Map.Entry<NodeId, List<Wanted>> missing :
                 candidate.missing(node.acceptor()).entrySet()) {
             if (!missing.getKey().equals(node.self())) {
-                request.onSent(missing.getKey(), 1);
+                awaitsSoleHolder = candidate.hasOneHolder(missing.getValue().get(0).slot());
+                request.onSent(
+                        missing.getKey(), awaitsSoleHolder ? ValueRequest.BUSY_PEER_TIMEOUTS : 1);
                 effects.send(missing.getKey(), new Fetch(candidate.ballot(), missing.getValue()));
                 return;
             }
@@ -232,7 +241,11 @@ final class PreparePhase {
             return true;
         }
         int ticks = candidate.tick();
-        if (candidate.isTimedOut(timeoutTicks)) {
+        if (candidate.isTimedOut(
+                timeoutTicks
+                        + (awaitsSoleHolder
+                                ? (long) ValueRequest.BUSY_PEER_TIMEOUTS * node.contactTicks()
+                                : 0))) {
             return false;
         }
         if (ticks % Math.max(2, node.config().heartbeatTicks()) == 0) {

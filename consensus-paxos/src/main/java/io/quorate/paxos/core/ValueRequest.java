@@ -21,6 +21,12 @@ final class ValueRequest {
     /** The wait for the first probe, beyond two round trips. */
     private static final int PROBE_TICKS = 3;
 
+    /**
+     * For how many election timeouts a peer may be silent if it has just spoken, and so is likely
+     * to be sending a large reply.
+     */
+    static final int BUSY_PEER_TIMEOUTS = 8;
+
     private static final int BACKOFF_MAX = 16;
 
     /** After this many election timeouts, even a peer that is alive is given up. */
