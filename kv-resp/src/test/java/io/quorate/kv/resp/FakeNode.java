@@ -354,6 +354,10 @@ public class FakeNode implements KvNode, KvService {
             return CompletableFuture.completedStage(
                     WriteReply.newBuilder().setVersion(store.appliedPosition()).build());
         }
+        if (request instanceof WriteRequest write && write.hasEndSession()) {
+            apply(new KvCommand.EndSession(write.getEndSession().getSession()), Optional.empty());
+            return CompletableFuture.completedStage(WriteReply.getDefaultInstance());
+        }
         programCalls++;
         return (faults.isEmpty() ? otherwise : faults.remove()).inject(() -> execute(request));
     }

@@ -43,6 +43,9 @@ final class SharedReads {
     private Queue<Read<?>> waiting = new ArrayDeque<>();
     private int inFlight;
 
+    /** The reads whose read index has been requested. */
+    private int requested;
+
     /** Whether a read index is about to be requested for the waiting reads. */
     private boolean requestScheduled;
 
@@ -63,7 +66,7 @@ final class SharedReads {
     <T> CompletionStage<T> read(Function<ReadResult, T> answer) {
         Read<T> read = new Read<>(answer);
         synchronized (this) {
-            if (waiting.size() == WAITING_MAX) {
+            if (waiting.size() + requested >= WAITING_MAX) {
                 return CompletableFuture.failedStage(
                         new ConsensusError.Overloaded("waiting reads", WAITING_MAX).asException());
             }
@@ -97,10 +100,14 @@ final class SharedReads {
             }
             waiting = new ArrayDeque<>();
             requestedNanos = nanoTime.getAsLong();
+            requested += batch.size();
         }
         requestReadIndex()
                 .whenComplete(
                         (readIndex, failure) -> {
+                            synchronized (this) {
+                                requested -= batch.size();
+                            }
                             requestForWaiting();
                             answer(batch, readIndex, failure);
                         });

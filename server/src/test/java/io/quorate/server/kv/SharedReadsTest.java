@@ -86,6 +86,18 @@ class SharedReadsTest {
     }
 
     @Test
+    void readsAreRefusedWhileTooManyAwaitTheirReadIndexes() {
+        for (int i = 0; i < 100; i++) {
+            nanos += TimeUnit.MILLISECONDS.toNanos(5);
+            assertThat(read(1_000)).noneMatch(CompletableFuture::isDone);
+        }
+        assertThat(read(1).get(0)).isCompletedExceptionally();
+
+        asked.remove().complete(ReadResult.Ready.at(1));
+        assertThat(read(1).get(0)).isNotDone();
+    }
+
+    @Test
     void eachReadFailsByItself() {
         CompletableFuture<?> broken =
                 reads.read(

@@ -95,7 +95,6 @@ final class PeerServer {
                         .maxInboundMetadataSize(Wire.METADATA_BYTES_MAX)
                         .maxConcurrentCallsPerConnection(CALLS_MAX)
                         .maxRstFramesPerWindow(RESETS_MAX, RESETS_SECONDS)
-
                         // A fixed window that is rarely the limit leaves it to TCP to follow the
                         // link. gRPC's own tuning takes many seconds to fill a long one.
                         .flowControlWindow(flowWindowBytes)

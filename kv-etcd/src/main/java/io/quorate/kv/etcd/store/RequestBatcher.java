@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the requests of many clients in one call of the program, in the order of their arrival.
- * Batches may overlap, but a write waits for those in flight that its {@link TouchedKeys} meets, so
+ * Batches may overlap, but a write waits for those in flight that its {@link WriteScope} meets, so
  * the writes of a key keep their order. Any thread may submit; results complete on the loop.
  *
  * <p>A request counts against the node's memory budget for clients until its result is complete,
@@ -52,14 +52,14 @@ final class RequestBatcher {
 
     private final class Job {
         final Bytes request;
-        final TouchedKeys touched;
+        final WriteScope scope;
         final Sender sender;
         final CompletableFuture<Result> result = new CompletableFuture<>();
         boolean goesAlone;
 
         Job(Request request, Sender sender) {
             this.request = request.encode();
-            this.touched = request.isReadOnly() ? TouchedKeys.NONE : TouchedKeys.of(request);
+            this.scope = request.isReadOnly() ? WriteScope.NONE : WriteScope.of(request);
             this.sender = sender;
         }
 
@@ -140,6 +140,9 @@ final class RequestBatcher {
 
     private final Deque<Job> waiting = new ArrayDeque<>();
     private final List<InFlight> inFlight = new ArrayList<>();
+
+    /** Whether the first waiting job touches a key of a batch in flight. */
+    private boolean isHeldBack;
 
     /**
      * How many jobs will be waiting once each client of the last batch has sent another request.
@@ -223,7 +226,8 @@ final class RequestBatcher {
 
     private boolean send() {
         listen();
-        List<Job> jobs = gather();
+        List<Job> jobs = isHeldBack || waiting.isEmpty() ? List.of() : gather();
+        isHeldBack = jobs.isEmpty() && !waiting.isEmpty();
         if (jobs.isEmpty()) {
             return false;
         }
@@ -238,12 +242,12 @@ final class RequestBatcher {
     }
 
     private List<Job> gather() {
-        TouchedKeys.Union taken = new TouchedKeys.Union();
-        inFlight.forEach(batch -> batch.jobs.forEach(job -> taken.add(job.touched)));
+        WriteScope.Union taken = new WriteScope.Union();
+        inFlight.forEach(batch -> batch.jobs.forEach(job -> taken.add(job.scope)));
         List<Job> batch = new ArrayList<>();
         long bytes = 0;
         while (!waiting.isEmpty()
-                && (inFlight.isEmpty() || !taken.meets(waiting.getFirst().touched))) {
+                && (inFlight.isEmpty() || !taken.meets(waiting.getFirst().scope))) {
             bytes += waiting.getFirst().request.size();
             if (!batch.isEmpty()
                     && (batch.get(0).goesAlone
@@ -259,6 +263,7 @@ final class RequestBatcher {
     private void finish(InFlight call, Reply reply, @Nullable Throwable failure) {
         List<Job> batch = call.jobs;
         inFlight.remove(call);
+        isHeldBack = false;
         takeArrivals();
         expected = waiting.size() + batch.size();
         try {

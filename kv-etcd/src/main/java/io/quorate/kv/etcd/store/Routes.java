@@ -62,14 +62,14 @@ final class Routes {
         this.calls = new ProgramCalls(node.batchService(), loops.calls());
         ProgramCalls renewing = new ProgramCalls(node.batchService(), loops.calls());
         ProgramCalls scanning = new ProgramCalls(node.batchService(), loops.scans());
-        BooleanSupplier isHealthy = () -> !calls.isFailing();
-        this.writes = writing(loops.calls(), calls, isHealthy);
+
+        this.writes = writing(loops.calls(), calls, calls::mayOverlapWrites);
         this.renewals = writing(loops.calls(), renewing, ONE_AT_A_TIME);
         this.gets =
                 viaLeader(
                         loops.calls(),
                         requests -> calls.query(call(EtcdProgram.READ, requests)),
-                        isHealthy);
+                        calls::mayOverlap);
         this.scans =
                 reading(
                         loops.scans(),

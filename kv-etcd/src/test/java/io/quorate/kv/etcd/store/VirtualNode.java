@@ -283,7 +283,7 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
         if (writeFailure != null) {
             throw writeFailure;
         }
-        if (write.hasOpenSession()) {
+        if (!write.hasProgramCall()) {
             return WriteReply.newBuilder().setVersion(1).build();
         }
         writeCalls++;

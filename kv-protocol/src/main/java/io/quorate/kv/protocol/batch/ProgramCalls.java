@@ -6,6 +6,7 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.v1.EndSession;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.OpenSession;
 import io.quorate.kv.v1.ProgramCall;
@@ -17,6 +18,8 @@ import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls programs, with retries for up to 10 s. Call it only on its {@link CallLoop}, where the
  * results complete too; a failure is a {@link KvFailure}. Each write takes effect once, however
- * often it is retried. Writes that are made one at a time share a session, so none takes effect
- * after a later one. Writes that overlap get a session each, and have no order.
+ * often it is retried. Writes that overlap get a session each, and have no order. A write that has
+ * ended, even with an unknown outcome, cannot take effect after one that begins later.
  */
 public final class ProgramCalls {
 
@@ -45,6 +48,11 @@ public final class ProgramCalls {
 
     /** The sessions without an open write, the one used last first. */
     private final Deque<Session> idle = new ArrayDeque<>();
+
+    /** The IDs of the sessions whose last write may still take effect. */
+    private final Set<Long> unfenced = new TreeSet<>();
+
+    private final WriteWindow window = new WriteWindow();
 
     private volatile boolean isFailing;
 
@@ -86,11 +94,16 @@ public final class ProgramCalls {
     }
 
     /**
-     * Whether the last attempt that has ended has failed. Further calls would then only add to the
-     * retries.
+     * Internal. Whether a call may begin beside those that are open. Not after a failed attempt,
+     * since it would only add to the retries.
      */
-    public boolean isFailing() {
-        return isFailing;
+    public boolean mayOverlap() {
+        return !isFailing;
+    }
+
+    /** Internal. As {@link #mayOverlap}, for a write, which also needs room on the link. */
+    public boolean mayOverlapWrites() {
+        return mayOverlap() && window.hasRoom(loop.nanoTime());
     }
 
     private <Q extends Message, A extends Message> CompletionStage<A> attempt(
@@ -158,15 +171,48 @@ public final class ProgramCalls {
      */
     public CompletionStage<ByteString> write(BatchedWrite call) {
         Session session = idle.isEmpty() ? new Session() : idle.pop();
-        return write(session, call).whenComplete((reply, failure) -> idle.push(session));
+        WriteAttempts write = new WriteAttempts(session, call);
+        int bytes = write.call.getSerializedSize();
+        window.onSent(bytes);
+        return fence().thenCompose(done -> write(write))
+                .whenComplete(
+                        (reply, failure) -> {
+                            window.onEnded(bytes, failure == null, loop.nanoTime());
+                            if (failure != null
+                                    && KvFailure.of(failure).detail().getOutcomeUnknown()
+                                    && session.id != NO_SESSION) {
+                                unfenced.add(session.id);
+                                session.id = NO_SESSION;
+                            }
+                            idle.push(session);
+                        });
     }
 
-    private CompletionStage<ByteString> write(Session session, BatchedWrite call) {
+    /** Ends the sessions of the writes that were given up, which rejects any late copy. */
+    private CompletionStage<Void> fence() {
+        if (unfenced.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        long session = unfenced.iterator().next();
+        WriteRequest request =
+                WriteRequest.newBuilder()
+                        .setEndSession(EndSession.newBuilder().setSession(session))
+                        .build();
+        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request))
+                .thenCompose(
+                        ended -> {
+                            unfenced.remove(session);
+                            return fence();
+                        });
+    }
+
+    private CompletionStage<ByteString> write(WriteAttempts write) {
+        Session session = write.session;
         if (session.id == NO_SESSION
                 || loop.nanoTime() - session.renewedNanos > SESSION_TIMEOUT.toNanos() / 2) {
-            return inNewSession(session, call);
+            return inNewSession(write);
         }
-        return inSession(session, call)
+        return inSession(write)
                 .exceptionallyCompose(
                         failure -> {
                             ErrorDetail why = KvFailure.of(failure).detail();
@@ -175,17 +221,18 @@ public final class ProgramCalls {
                             // expired, and a new session could not deduplicate it.
                             return why.getCode().equals(KvErrorCode.SESSION_EXPIRED)
                                             && !why.getOutcomeUnknown()
-                                    ? inNewSession(session, call)
+                                    ? inNewSession(write)
                                     : CompletableFuture.failedStage(failure);
                         });
     }
 
-    private CompletionStage<ByteString> inNewSession(Session session, BatchedWrite call) {
+    private CompletionStage<ByteString> inNewSession(WriteAttempts write) {
         return openSession()
                 .thenCompose(
                         opened -> {
-                            session.use(opened);
-                            return inSession(session, call);
+                            write.session.use(opened);
+                            write.request = null;
+                            return inSession(write);
                         });
     }
 
@@ -199,12 +246,12 @@ public final class ProgramCalls {
                 .thenApply(WriteReply::getVersion);
     }
 
-    private CompletionStage<ByteString> inSession(Session session, BatchedWrite write) {
-        return HedgedCall.write(loop, unknownTimeout, new WriteAttempts(session, write))
+    private CompletionStage<ByteString> inSession(WriteAttempts write) {
+        return HedgedCall.write(loop, unknownTimeout, write)
                 .thenApply(
                         reply -> {
-                            session.renewedNanos = loop.nanoTime();
-                            write.onWritten(reply.getVersion());
+                            write.session.renewedNanos = loop.nanoTime();
+                            write.batch.onWritten(reply.getVersion());
                             return reply.getReply();
                         });
     }
@@ -217,26 +264,29 @@ public final class ProgramCalls {
      */
     private final class WriteAttempts implements HedgedCall.Attempts<WriteReply> {
         private final Session session;
-        private final BatchedWrite write;
+        private final BatchedWrite batch;
+        private ProgramCall call;
         private @Nullable WriteRequest request;
 
-        WriteAttempts(Session session, BatchedWrite write) {
+        WriteAttempts(Session session, BatchedWrite batch) {
             this.session = session;
-            this.write = write;
+            this.batch = batch;
+            this.call = batch.call();
         }
 
         @Override
         public boolean prepare(boolean mayHaveRun) {
-            if (!mayHaveRun && write.dropAbandoned()) {
+            if (!mayHaveRun && batch.dropAbandoned()) {
+                call = batch.call();
                 request = null;
             }
-            return !write.isAbandoned();
+            return !batch.isAbandoned();
         }
 
         @Override
         public CompletionStage<WriteReply> send() {
             if (request == null) {
-                request = numbered(session, write.call());
+                request = numbered(session, call);
             }
             return attempt(KvMethod.WRITE, request);
         }
@@ -244,8 +294,7 @@ public final class ProgramCalls {
 
     /**
      * The next request of the session. It acknowledges all earlier sequence numbers, which makes
-     * the session reject them from then on. So an earlier write that was given up cannot take
-     * effect after this write.
+     * the session reject them from then on.
      */
     private static WriteRequest numbered(Session session, ProgramCall call) {
         long sequence = ++session.sequence;

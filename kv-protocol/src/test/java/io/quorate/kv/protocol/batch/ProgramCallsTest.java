@@ -49,7 +49,6 @@ class ProgramCallsTest {
         assertThat(service.sessionOf(2)).isEqualTo(numbered(8, 1));
     }
 
-    /** The next write acknowledges an abandoned one, and can do so only in the same session. */
     @Test
     void preparedSessionDoesNotReplaceOneInUse() {
         calls.prepareWrites();
@@ -121,6 +120,24 @@ class ProgramCallsTest {
 
         assertThat(service.sessionOf(3)).isEqualTo(numbered(8, 1));
         assertThat(service.sessionOf(4)).isEqualTo(numbered(7, 2));
+    }
+
+    @Test
+    void writeWaitsUntilNoneThatWasGivenUpCanRun() {
+        sendInSession();
+        calls.write(new Batch());
+        service.answer(2, 8);
+        service.fail(1, true);
+        batch.abandoned.addAll(List.of("a", "b"));
+        service.timer.run();
+        service.answer(3, 9);
+
+        calls.write(new Batch());
+        assertThat(service.requests).hasSize(5);
+        assertThat(service.requests.get(4).getEndSession().getSession()).isEqualTo(7);
+
+        service.answer(4, 10);
+        assertThat(service.sessionOf(5)).isEqualTo(numbered(8, 2));
     }
 
     @Test

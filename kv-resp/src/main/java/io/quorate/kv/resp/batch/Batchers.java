@@ -7,7 +7,6 @@ import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.resp.program.data.Access;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 
 /**
  * The batchers of one event loop, one for each kind of {@link Access}. So the writes, reads and
@@ -52,11 +51,16 @@ public final class Batchers {
         this.unitBytesMax = node.limits().commandBytesMax() - FRAMING_BYTES;
         this.failedCalls = new FailedCalls(service);
         ProgramCalls calls = kind.apply(failedCalls, loop);
-        BooleanSupplier isHealthy = () -> !calls.isFailing();
-        this.writes = new Batcher(loop, Access.WRITE, bytesMax, calls::write, isHealthy);
+
+        this.writes =
+                new Batcher(loop, Access.WRITE, bytesMax, calls::write, calls::mayOverlapWrites);
         this.reads =
                 new Batcher(
-                        loop, Access.READ, bytesMax, batch -> calls.query(batch.call()), isHealthy);
+                        loop,
+                        Access.READ,
+                        bytesMax,
+                        batch -> calls.query(batch.call()),
+                        calls::mayOverlap);
         this.searches =
                 new Batcher(
                         loop,

@@ -12,28 +12,28 @@ import java.util.stream.IntStream;
  * The keys that a write touches, by their hashes. Writes that touch the same key must keep their
  * order.
  */
-final class TouchedKeys {
+final class WriteScope {
 
-    /** That of a read, which meets none. */
-    static final TouchedKeys NONE = new TouchedKeys(new int[0], false);
+    /** That of a read, which needs no order. */
+    static final WriteScope NONE = new WriteScope(new int[0], false);
 
-    /** That of a write to a range or to leases, which meets every other. */
-    private static final TouchedKeys ALL = new TouchedKeys(new int[0], true);
+    /** That of a write to a range or to leases. */
+    private static final WriteScope ALL = new WriteScope(new int[0], true);
 
     private final int[] keys;
     private final boolean isAll;
 
-    private TouchedKeys(int[] keys, boolean isAll) {
+    private WriteScope(int[] keys, boolean isAll) {
         this.keys = keys;
         this.isAll = isAll;
     }
 
-    static TouchedKeys of(Request write) {
+    static WriteScope of(Request write) {
         if (write instanceof Request.Put put) {
-            return new TouchedKeys(new int[] {put.key().hashCode()}, false);
+            return new WriteScope(new int[] {put.key().hashCode()}, false);
         }
         IntStream.Builder keys = IntStream.builder();
-        return collect(write, keys) ? new TouchedKeys(keys.build().toArray(), false) : ALL;
+        return collect(write, keys) ? new WriteScope(keys.build().toArray(), false) : ALL;
     }
 
     /** Returns whether the request touches only single keys. */
@@ -66,14 +66,14 @@ final class TouchedKeys {
         private final Set<Integer> keys = new HashSet<>();
         private boolean isAll;
 
-        void add(TouchedKeys touched) {
-            isAll |= touched.isAll;
-            for (int key : touched.keys) {
+        void add(WriteScope scope) {
+            isAll |= scope.isAll;
+            for (int key : scope.keys) {
                 keys.add(key);
             }
         }
 
-        boolean meets(TouchedKeys other) {
+        boolean meets(WriteScope other) {
             return isAll || other.isAll || Arrays.stream(other.keys).anyMatch(keys::contains);
         }
     }
