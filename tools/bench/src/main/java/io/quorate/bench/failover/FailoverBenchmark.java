@@ -32,7 +32,7 @@ import java.util.function.LongFunction;
  */
 final class FailoverBenchmark {
 
-    private static final long LEAD_IN_MILLIS = 500;
+    static final long LEAD_IN_MILLIS = 500;
     private static final long LEAD_OUT_MILLIS = 300;
     private static final int ATTEMPTS_MAX = 5;
 
@@ -96,7 +96,7 @@ final class FailoverBenchmark {
     private FailoverSample measure(int round, FailoverOptions options, Consumer<String> progress)
             throws IOException, InterruptedException {
         for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-            Optional<FailoverSample> sample = killLeader(round, options.outstanding);
+            Optional<FailoverSample> sample = killLeader(round, options);
             if (sample.isPresent()) {
                 progress.accept(
                         "round "
@@ -115,12 +115,13 @@ final class FailoverBenchmark {
     /**
      * Kills and restarts the leader under load. Empty if the killed node was no longer the leader.
      */
-    private Optional<FailoverSample> killLeader(int round, int outstanding)
+    private Optional<FailoverSample> killLeader(int round, FailoverOptions options)
             throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        try (AuditedLoad load = new AuditedLoad(cluster, log, subject.write(), outstanding)) {
+        try (AuditedLoad load =
+                new AuditedLoad(cluster, log, subject.write(), options.outstanding)) {
             load.awaitWriteBegunFrom(begin);
-            TimeUnit.MILLISECONDS.sleep(LEAD_IN_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(Math.max(LEAD_IN_MILLIS, options.warmUp.toMillis()));
             ClusterNode leader = cluster.awaitLeader();
             long epoch = cluster.status(leader).map(NodeStatus::epoch).orElse(Long.MAX_VALUE);
             long killed = System.nanoTime();

@@ -1,6 +1,8 @@
 package io.quorate.bench.failover;
 
 import io.quorate.bench.command.Checks;
+import io.quorate.bench.command.Durations;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -36,6 +38,14 @@ final class FailoverOptions {
             paramLabel = "R",
             description = "How often each leader is killed (default: ${DEFAULT-VALUE}).")
     int rounds = 10;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "S",
+            converter = Durations.Seconds.class,
+            description =
+                    "How long the load runs before each kill, so that the restarted node compiles its code (default: 0.5).")
+    Duration warmUp = Duration.ofMillis(FailoverBenchmark.LEAD_IN_MILLIS);
 
     void check() {
         Checks.nonEmptySet("--engines", engines);
