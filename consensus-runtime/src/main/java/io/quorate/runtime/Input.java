@@ -126,8 +126,8 @@ public sealed interface Input<M> {
 
     /**
      * After {@link LeaderDown}, it is this node's turn to seek leadership without waiting for its
-     * timeout. A core that does so must first check, as with a pre-vote, that a quorum has lost the
-     * leader too.
+     * timeout. A core that does so must first check, without a new epoch, that a quorum has lost
+     * the leader too.
      *
      * @param round how many turns it has had since a voter last lost the leader
      */

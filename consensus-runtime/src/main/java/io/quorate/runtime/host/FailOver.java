@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Replaces a leader whose connections have closed, without waiting for the election timeout. The
  * remaining voters campaign in turns, in an order that each computes alike, so that they do not
- * split the vote. Each tells the others when it has lost the leader, and the turns then begin anew,
- * since it has refused until then. If a few rounds elect nobody, the core's own timeout takes over.
- * Used on the loop lane.
+ * compete. Each tells the others when it has lost the leader, and the turns then begin anew, since
+ * it has refused until then. If a few rounds elect nobody, the core's own timeout takes over. Used
+ * on the loop lane.
  *
  * @param <M> the core's messages
  */
