@@ -90,7 +90,7 @@ final class SimLinks {
             }
             stalledNanos = 0;
             int bytes = Math.min(SEGMENT_BYTES, next.left);
-            long nanos = 1 + bytes * 1_000 * MILLI / bytesPerSecond;
+            long nanos = 1 + bytes * 1_000L * MILLI / bytesPerSecond;
             next.left -= bytes;
             if (next.left == 0) {
                 connection.unsentBytes -= connection.unsent.remove().bytes;
@@ -176,7 +176,7 @@ final class SimLinks {
 
     /** The time that this many bytes occupy a link. */
     long nanosFor(long bytes) {
-        return bytes * 1_000 * MILLI / bytesPerSecond;
+        return bytes * 1_000L * MILLI / bytesPerSecond;
     }
 
     /** The round trip that a transport reports. */
@@ -197,7 +197,7 @@ final class SimLinks {
     /** Queues an envelope, and returns false if its connection is closed or its buffer is full. */
     boolean send(int from, int to, Channel channel, int bytes, Runnable delivery) {
         Link link = link(from, to);
-        Connection connection = link.connections.get(channel.ordinal());
+        Connection connection = link.connections.get(channel == Channel.BULK ? 1 : 0);
         if (world.timeline.now() < link.closedUntil || connection.unsentBytes > BUFFER_BYTES) {
             return false;
         }
@@ -237,11 +237,11 @@ final class SimLinks {
     }
 
     /** The close travels to the machine, and its attempt to reconnect there and back. */
-    private void reportDown(int machine, int peer) {
-        if (!ends.isCut(machine, peer) && !ends.isCut(peer, machine)) {
+    private void reportDown(int observer, int down) {
+        if (!ends.isCut(observer, down) && !ends.isCut(down, observer)) {
             world.timeline.after(
-                    MILLI + 3 * link(machine, peer).delayNanos,
-                    () -> ends.onPeerDown(machine, peer));
+                    MILLI + 3 * link(observer, down).delayNanos,
+                    () -> ends.onPeerDown(observer, down));
         }
     }
 
