@@ -54,7 +54,7 @@ class PaxosLinksTest {
     /** Their connections are reset and refused, so followers take live leaders for dead. */
     @Test
     void worldsWithAllFaultsStaySafe() {
-        for (long seed = 1; seed <= 4 * WORLDS; seed++) {
+        for (long seed = 1; seed <= 4L * WORLDS; seed++) {
             PaxosSimulation.of(seed, SimRequest.ANY).onLinks().check(seed, 1);
         }
     }

@@ -56,7 +56,7 @@ class RaftLinksTest {
     /** Their connections are reset and refused, so followers take live leaders for dead. */
     @Test
     void worldsWithAllFaultsStaySafe() {
-        for (long seed = 1; seed <= 4 * WORLDS; seed++) {
+        for (long seed = 1; seed <= 4L * WORLDS; seed++) {
             RaftSimulation.of(seed, SimRequest.ANY).onLinks().check(seed, 1);
         }
     }

@@ -79,7 +79,7 @@ final class RequestBatcher {
     }
 
     /** The jobs of one call. */
-    private final class InFlight implements RequestBatch {
+    private static final class InFlight implements RequestBatch {
         private List<Job> jobs;
 
         InFlight(List<Job> jobs) {

@@ -32,9 +32,6 @@ final class Routes {
     /** As a query, this returns at once, with the {@link Summary} that every reply has. */
     private static final Request NO_OP = new Request.AwaitDeletion();
 
-    /** Keeps the batches of a batcher from overlapping. Those of scans have large replies. */
-    private static final BooleanSupplier ONE_AT_A_TIME = () -> false;
-
     private final KvNode node;
     private final Revisions revisions;
     private final BufferLimit buffers;
@@ -64,7 +61,7 @@ final class Routes {
         ProgramCalls scanning = new ProgramCalls(node.batchService(), loops.scans());
 
         this.writes = writing(loops.calls(), calls, calls::mayOverlapWrites);
-        this.renewals = writing(loops.calls(), renewing, ONE_AT_A_TIME);
+        this.renewals = writing(loops.calls(), renewing, Routes::neverOverlaps);
         this.gets =
                 viaLeader(
                         loops.calls(),
@@ -82,7 +79,12 @@ final class Routes {
                 batcher(
                         loops.watches(),
                         local(loops.watches(), KvNode.QueryPool.WATCHES),
-                        ONE_AT_A_TIME);
+                        Routes::neverOverlaps);
+    }
+
+    /** For batches that go one at a time, such as scans with their large replies. */
+    private static boolean neverOverlaps() {
+        return false;
     }
 
     private RequestBatcher writing(
@@ -93,7 +95,9 @@ final class Routes {
     private RequestBatcher reading(
             CallLoop loop, Function<ProgramCall, CompletionStage<ByteString>> program) {
         return viaLeader(
-                loop, requests -> program.apply(call(EtcdProgram.READ, requests)), ONE_AT_A_TIME);
+                loop,
+                requests -> program.apply(call(EtcdProgram.READ, requests)),
+                Routes::neverOverlaps);
     }
 
     private RequestBatcher viaLeader(
@@ -158,7 +162,9 @@ final class Routes {
     private RequestBatcher localScans(CallLoop loop) {
         RequestBatcher.Destination store = local(loop, KvNode.QueryPool.READS);
         return batcher(
-                loop, requests -> afterSpooling(loop, () -> store.call(requests)), ONE_AT_A_TIME);
+                loop,
+                requests -> afterSpooling(loop, () -> store.call(requests)),
+                Routes::neverOverlaps);
     }
 
     private RequestBatcher.Destination local(CallLoop loop, KvNode.QueryPool pool) {
