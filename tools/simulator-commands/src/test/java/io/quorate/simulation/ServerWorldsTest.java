@@ -70,7 +70,7 @@ class ServerWorldsTest {
                 in(
                                 "consensus-runtime/src/main/java/io/quorate/runtime/forward/ForwardedCalls",
                                 "a served call is not remembered")
-                        .was("known.put(number, true);")
+                        .was("known.put(number, Served.RUNNING);")
                         .is("");
 
         assertThat(ruleBrokenBy(mistake)).contains("has run");

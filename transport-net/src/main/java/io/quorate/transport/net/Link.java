@@ -36,7 +36,7 @@ public final class Link {
     private final LongAdder dropped = new LongAdder();
     private final LongAdder connects = new LongAdder();
     private final RoundTrips roundTrips = new RoundTrips();
-    private final Runnable onUnreachable;
+    private volatile Runnable onUnreachable = () -> {};
     private final @Nullable String configured;
     private volatile String listed;
     private volatile String address;
@@ -67,10 +67,8 @@ public final class Link {
     /**
      * @param listed the peer's address in the membership
      * @param configured the peer's address in this node's config; null if it has none
-     * @param onUnreachable runs after each failed attempt to connect
      */
-    Link(NodeId peer, String listed, @Nullable String configured, Runnable onUnreachable) {
-        this.onUnreachable = onUnreachable;
+    Link(NodeId peer, String listed, @Nullable String configured) {
         this.peer = peer;
         this.listed = listed;
         this.configured = configured;
@@ -90,6 +88,11 @@ public final class Link {
     /** The peer's address in the membership. */
     String listed() {
         return listed;
+    }
+
+    /** Sets what runs after each failed attempt to connect. */
+    void onUnreachable(Runnable callback) {
+        onUnreachable = callback;
     }
 
     /** Starts to connect on both channels. */

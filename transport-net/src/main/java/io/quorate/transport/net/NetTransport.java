@@ -217,7 +217,8 @@ public final class NetTransport implements Transport {
     private void connect(NodeId id, String where) {
         Link known = links.get(id);
         if (known == null) {
-            Link link = new Link(id, where, configured.get(id), () -> inbound.reportIfDown(id));
+            Link link = new Link(id, where, configured.get(id));
+            link.onUnreachable(() -> inbound.reportIfDown(id));
             links.put(id, link);
             Network.Running now = running;
             if (now != null) {

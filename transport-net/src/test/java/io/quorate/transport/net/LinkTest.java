@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class LinkTest {
 
-    private final Link link = new Link(NodeId.of(2), "localhost:1", null, () -> {});
+    private final Link link = new Link(NodeId.of(2), "localhost:1", null);
 
     @Test
     void reportsTheTimeOfALossOnlyIfThereWasAConnection() {

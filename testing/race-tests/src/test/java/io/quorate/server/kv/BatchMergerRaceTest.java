@@ -48,7 +48,6 @@ class BatchMergerRaceTest {
                 () -> {
                     Leader leader = new Leader();
                     leader.merger.add("kind", 1, 1);
-                    leader.timers.advance(BatchMerger.HOLD_MILLIS_MAX);
                     leader.merger.add("kind", 2, 1);
                     concurrently(
                             () -> leader.merger.add("kind", 3, BatchMerger.FULL_BYTES),

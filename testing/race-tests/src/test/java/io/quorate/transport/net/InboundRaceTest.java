@@ -137,7 +137,7 @@ class InboundRaceTest {
         explore(
                 30,
                 () -> {
-                    Link link = new Link(TWO, "old", "configured", () -> {});
+                    Link link = new Link(TWO, "old", "configured");
                     concurrently(
                             () -> link.moveTo("new"),
                             () -> link.disconnected(Channel.MESSAGES, "lost"));
