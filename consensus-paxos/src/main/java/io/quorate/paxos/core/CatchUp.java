@@ -13,7 +13,9 @@ import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.LogTail;
 import io.quorate.runtime.core.SnapshotInterval;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -42,8 +44,8 @@ final class CatchUp {
     private int quietTicks;
     private final ValueRequest request;
 
-    /** The first slot of the open {@link #request}. */
-    private long requested;
+    /** The ranges that the open {@link #request} stands for. */
+    private final LearnWindow window;
 
     /**
      * The sender of the last message, which is asked first: it is alive, and has likely shown the
@@ -57,6 +59,10 @@ final class CatchUp {
     private @Nullable NodeId loadingFor;
     private long loadFirst;
     private long loadLast;
+
+    /** The further requests of {@link #loadingFor}, which are answered after the load. */
+    private final Deque<Learn> afterLoad = new ArrayDeque<>();
+
     private boolean releaseAfterLoad;
 
     private long snapshotPosition;
@@ -73,6 +79,7 @@ final class CatchUp {
         this.keptLog = new CatchUpLog(config.catchUpBytes(), config.electionTicks());
         this.clock = node.clock();
         this.request = new ValueRequest(node);
+        this.window = new LearnWindow(clock, config.batchBytes());
         int others = configurations.others(self).size();
         this.nextPeer = others == 0 ? 0 : random.nextInt(others);
     }
@@ -101,7 +108,11 @@ final class CatchUp {
             dropSlotsNoLongerKept(effects);
         }
         List<NodeId> others = configurations.others(self);
-        if (!shouldRequest(learner.firstMissing()) || others.isEmpty()) {
+        boolean awaitsReplies =
+                request.peer().isPresent()
+                        && window.hasSeveral()
+                        && learner.firstMissing() <= learner.known();
+        if ((!awaitsReplies && !shouldRequest(learner.firstMissing())) || others.isEmpty()) {
             quietTicks = 0;
             isSearching = false;
             request.end();
@@ -179,7 +190,7 @@ final class CatchUp {
         long first = learner.firstMissing();
         quietTicks = 0;
         if (shouldRequest(first)) {
-            requested = first;
+            window.restart(first);
             request.onSent(peer, silenceTimeouts(peer));
             effects.send(peer, new Learn(first, learner.gapEnd(first)));
         }
@@ -198,15 +209,38 @@ final class CatchUp {
         if (!learned.items().isEmpty() || !shouldRequest(learner.firstMissing())) {
             origin.onLearned(from);
         }
+        boolean isAnswer = false;
         if (learned.items().isEmpty()) {
             isSearching |= request.onEmptyReply(from);
-        } else if (learned.items().stream().anyMatch(item -> item.slot() == requested)) {
+        } else if (window.onReply(learned.items())) {
             request.end();
+            isAnswer = true;
         }
         boolean anyNew = acceptor.learn(learned.items(), learner.decided(), effects);
         learner.advance(effects);
         if (anyNew && request.peer().isEmpty() && learner.firstMissing() <= learned.decided()) {
-            requestMissing(from, effects);
+            // The origin of a snapshot drops the slots before a request, which a hole may still
+            // need.
+            if (isAnswer && !isSearching && origin.peer().isEmpty() && window.isWorthFilling()) {
+                requestAhead(from, learned.decided(), effects);
+            } else {
+                requestMissing(from, effects);
+            }
+        }
+    }
+
+    /**
+     * Keeps several requests open at a peer that has just answered one, and has decided up to
+     * {@code decided}.
+     */
+    private void requestAhead(NodeId peer, long decided, Effects<PaxosMessage> effects) {
+        long first = learner.firstMissing();
+        if (shouldRequest(first)) {
+            window.fill(first, slot -> Math.min(decided, learner.gapEnd(slot)))
+                    .forEach(learn -> effects.send(peer, learn));
+        }
+        if (!window.isEmpty()) {
+            request.onSent(peer, silenceTimeouts(peer));
         }
     }
 
@@ -264,6 +298,11 @@ final class CatchUp {
         }
         if (from.equals(loadingFor)) {
             // An empty reply must not overtake the values, or they would count as lost.
+            if (learn.first() != loadFirst
+                    && learn.first() <= learn.last()
+                    && afterLoad.size() < LearnWindow.REQUESTS_MAX) {
+                afterLoad.addLast(learn);
+            }
             return;
         }
         List<Item> items = new ArrayList<>();
@@ -340,6 +379,9 @@ final class CatchUp {
         }
         if (releaseAfterLoad) {
             release(effects);
+        }
+        while (to != null && loadingFor == null && !afterLoad.isEmpty()) {
+            onLearn(to, afterLoad.removeFirst(), effects);
         }
     }
 
