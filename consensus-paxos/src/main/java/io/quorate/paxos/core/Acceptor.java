@@ -26,6 +26,9 @@ import java.util.List;
  */
 final class Acceptor implements Records.Replay {
 
+    /** Bounds the decided values that a leader sends again after a restart of all nodes. */
+    private static final long CHECKPOINT_BYTES_MAX = 2 << 20;
+
     private final PaxosConfig config;
     private final SlotTable slots;
     private long promised; // The highest ballot that this node has promised.
@@ -448,7 +451,8 @@ final class Acceptor implements Records.Replay {
         boolean isDue =
                 configuration > Math.max(checkpointDecided, snapshot)
                         || decided - Math.max(checkpointDecided, snapshot) >= config.window()
-                        || slots.decidedBytes() - checkpointBytes >= config.windowBytes();
+                        || slots.decidedBytes() - checkpointBytes
+                                >= Math.min(config.windowBytes(), CHECKPOINT_BYTES_MAX);
         // Recovery may have dropped applied slots above the snapshot. Write no checkpoint record
         // then: it would state that the log begins later than the snapshot ends, leaving a gap.
         if (isDue && decided > checkpointDecided && trimmed <= snapshot) {
