@@ -5,6 +5,7 @@ module io.quorate.runtime {
     requires org.slf4j;
 
     exports io.quorate.runtime;
+    exports io.quorate.runtime.admission;
     exports io.quorate.runtime.backup;
     exports io.quorate.runtime.core;
     exports io.quorate.runtime.digest;

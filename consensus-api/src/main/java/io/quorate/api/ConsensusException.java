@@ -12,7 +12,12 @@ public final class ConsensusException extends RuntimeException {
     private final transient ConsensusError error;
 
     public ConsensusException(ConsensusError error, @Nullable Throwable cause) {
-        super(Objects.requireNonNull(error).message(), cause);
+        // In an overload, most calls are refused, and their stack traces would add to it.
+        super(
+                Objects.requireNonNull(error).message(),
+                cause,
+                true,
+                !(error instanceof ConsensusError.Overloaded));
         this.error = error;
     }
 

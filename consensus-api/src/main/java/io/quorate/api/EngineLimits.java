@@ -9,7 +9,8 @@ import java.time.Duration;
  *     {@link ConsensusError.TooLarge} before anything happens. The commands that other nodes have
  *     admitted are replicated whatever their size. The project's storages allow 32 MiB
  * @param pendingProposalsMax the most pending proposals; an additional one is refused with {@link
- *     ConsensusError.Overloaded}
+ *     ConsensusError.Overloaded}. With the default number, a {@link Replica} queues further
+ *     commands, one for each 256 bytes of {@code pendingBytesMax}
  * @param pendingBytesMax the largest total size of the pending commands
  * @param pendingReadsMax the most pending reads
  * @param proposalTimeout the time after which a pending proposal completes as {@link

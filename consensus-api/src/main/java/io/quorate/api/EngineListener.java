@@ -4,6 +4,9 @@ package io.quorate.api;
 @FunctionalInterface
 public interface EngineListener {
 
-    /** Called in order, on a thread of the engine. Must not block. */
+    /**
+     * Called in order. The listener of a {@link Replica} runs on a callback thread; any other runs
+     * on a thread of the engine, and must not block.
+     */
     void onEvent(EngineEvent event);
 }

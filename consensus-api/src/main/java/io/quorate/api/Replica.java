@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Every method can be called by any thread. Stages complete on threads of the replica, so
- * functions that are chained to them must not block. The caller keeps ownership of the state
- * machine: {@link #close} stops using it, but does not close it.
+ * <p>Every method can be called by any thread. Stages complete on callback threads, which do no
+ * work of consensus or of the network. Functions that are chained to them may block, and may wait
+ * for calls that they make. The caller keeps ownership of the state machine: {@link #close} stops
+ * using it, but does not close it.
  */
 public final class Replica implements AutoCloseable {
 
@@ -45,6 +46,7 @@ public final class Replica implements AutoCloseable {
     private final Transport transport;
     private final StateMachine stateMachine;
     private final OpenParts parts;
+    private final Callbacks callbacks;
 
     /** Empty without a {@link ReplicaRuntime}, and for a group of a {@link ReplicaNode}. */
     private final Optional<ReplicaRuntime.Gate> gate;
@@ -59,6 +61,7 @@ public final class Replica implements AutoCloseable {
         this.transport = group.transport();
         this.stateMachine = stateMachine;
         this.parts = parts;
+        this.callbacks = group.startCallbacks();
         this.gate =
                 transport instanceof ReplicaRuntime.Gate found
                         ? Optional.of(found)
@@ -82,7 +85,14 @@ public final class Replica implements AutoCloseable {
     /**
      * Applies {@code command} exactly once, whichever replica leads. This replica forwards the
      * command to the leader, and retries through elections and changes of engine until {@link
-     * SubmitLimits#timeout}. Commands that are in flight together may be applied in any order.
+     * SubmitLimits#timeout}.
+     *
+     * <p>The commands that one thread submits to this replica are applied in that order, once no
+     * member runs release 0.4.0. One that fails does not stop the later ones: it takes effect
+     * before them, or never.
+     *
+     * <p>If commands keep arriving faster than they are applied, the excess fails with {@link
+     * ConsensusError.Overloaded}.
      *
      * <p>A state that survives a restart must be a {@link DurableStateMachine}. This replica's own
      * state may lag behind the result; {@link #read} waits for it. For a {@link TypedStateMachine},
@@ -116,7 +126,7 @@ public final class Replica implements AutoCloseable {
     private CompletionStage<Bytes> submitChecked(@Nullable String key, Bytes command) {
         ConsensusError problem = problemOf(command);
         return problem == null
-                ? sessions.submit(key, command)
+                ? callbacks.forCall().deliver(sessions.submit(key, command))
                 : CompletableFuture.failedStage(problem.asException());
     }
 
@@ -126,9 +136,11 @@ public final class Replica implements AutoCloseable {
      */
     private @Nullable ConsensusError problemOf(Bytes command) {
         Objects.requireNonNull(command, "command");
-        return stateMachine instanceof TypedStateMachine<?, ?> typed
-                ? typed.problemOf(command)
-                : null;
+        ConsensusError invalid =
+                stateMachine instanceof TypedStateMachine<?, ?> typed
+                        ? typed.problemOf(command)
+                        : null;
+        return invalid == null ? callbacks.refusal() : invalid;
     }
 
     /**
@@ -156,7 +168,7 @@ public final class Replica implements AutoCloseable {
     public CompletionStage<ProposalResult> propose(Bytes command) {
         ConsensusError problem = problemOf(command);
         return problem == null
-                ? sessions.propose(command)
+                ? callbacks.forCall().deliver(sessions.propose(command))
                 : CompletableFuture.completedStage(new ProposalResult.Refused(problem));
     }
 
@@ -165,7 +177,9 @@ public final class Replica implements AutoCloseable {
      * replica can serve this, if the engine supports reads on followers. During an election, the
      * read waits up to {@link SubmitLimits#timeout}.
      *
-     * @param query reads the state machine, on a thread of the engine; it must not block
+     * @param query reads the state machine, on a callback thread. The query of a {@link
+     *     TypedStateMachine} may also run on its apply thread; commands and other queries wait for
+     *     it, so it must not wait for them
      * @return completes with the query's result, or with a {@link ConsensusException} if the
      *     replica cannot serve the read now; a retry may succeed
      */
@@ -177,7 +191,14 @@ public final class Replica implements AutoCloseable {
      * Reads the state machine as {@link #read(Supplier)} does, with the freshness of {@code mode}.
      */
     public <T> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
-        return sessions.read(mode).thenCompose(readiness -> runQuery(readiness, query));
+        ConsensusError refusal = callbacks.refusal();
+        if (refusal != null) {
+            return CompletableFuture.failedStage(refusal.asException());
+        }
+        Callbacks.Target target = callbacks.forCall();
+        return sessions.read(mode)
+                .thenComposeAsync(
+                        readiness -> runQuery(readiness, query), task -> target.run(task, 0));
     }
 
     private <T> CompletionStage<T> runQuery(ReadResult readiness, Supplier<T> query) {
@@ -187,7 +208,7 @@ public final class Replica implements AutoCloseable {
         BooleanSupplier stillValid = ((ReadResult.Ready) readiness).stillValid();
         CompletionStage<T> queried =
                 stateMachine instanceof TypedStateMachine<?, ?> typed
-                        ? typed.runQuery(query)
+                        ? callbacks.forCall().deliver(typed.runQuery(query))
                         : CompletableFuture.completedStage(query.get());
         // If the lease expired during the query, repeat it as a linearizable read.
         return queried.thenCompose(result -> stillValid.getAsBoolean() ? queried : read(query));
@@ -303,7 +324,10 @@ public final class Replica implements AutoCloseable {
         return sessions.versions();
     }
 
-    /** The engine, for its status and its events. */
+    /**
+     * The engine, for its status and its events. Listeners run on callback threads, but the stages
+     * of its methods complete on its own.
+     */
     public ConsensusEngine engine() {
         return engine;
     }

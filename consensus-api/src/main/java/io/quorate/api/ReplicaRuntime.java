@@ -226,6 +226,13 @@ public interface ReplicaRuntime {
             throw NoSessions.MISSING.asException();
         }
 
+        /**
+         * Hands the group to an application, and returns where that one's code runs from now on.
+         */
+        default Callbacks startCallbacks() {
+            return Callbacks.IN_PLACE;
+        }
+
         /** As {@link Replica#concerns}. */
         default List<Concern> concerns() {
             return List.of();

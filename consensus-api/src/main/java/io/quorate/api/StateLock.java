@@ -5,21 +5,23 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Prevents queries and changes of a state from running at the same time. A query arrives on a
- * thread of the engine, which must not block, so it never waits for the lock. If the lock is held,
- * the query is queued, and the thread that holds the lock runs it afterwards.
+ * Prevents queries and changes of a state from running at the same time. A query never waits for
+ * the lock, which would hold up the callbacks behind it. If the lock is held, the query is queued,
+ * and the thread that holds the lock runs it afterwards.
  */
 final class StateLock {
+
+    private static final int QUERIES_MAX = 1 << 16;
 
     private final Semaphore permit = new Semaphore(1);
 
     /** Each entry runs a query, and returns the task that completes the query's future. */
-    private final Queue<Supplier<Runnable>> queries = new ConcurrentLinkedQueue<>();
+    private final Queue<Supplier<Runnable>> queries = new LinkedBlockingQueue<>(QUERIES_MAX);
 
     /** Waits for exclusive use of the state. */
     void lock() {
@@ -33,17 +35,22 @@ final class StateLock {
 
     <T> CompletionStage<T> query(Supplier<T> query) {
         CompletableFuture<T> future = new CompletableFuture<>();
-        queries.add(
-                () -> {
-                    try {
-                        T result = query.get();
-                        return () -> future.complete(result);
-                    } catch (RuntimeException | Error e) {
-                        return () -> future.completeExceptionally(e);
-                    }
-                });
+        boolean isQueued =
+                queries.offer(
+                        () -> {
+                            try {
+                                T result = query.get();
+                                return () -> future.complete(result);
+                            } catch (RuntimeException | Error e) {
+                                return () -> future.completeExceptionally(e);
+                            }
+                        });
         runQueries();
-        return future;
+        return isQueued
+                ? future
+                : CompletableFuture.failedStage(
+                        new ConsensusError.Overloaded("the number of waiting queries", QUERIES_MAX)
+                                .asException());
     }
 
     /**
@@ -55,8 +62,8 @@ final class StateLock {
         // unlocks.
         while (!queries.isEmpty() && !permit.hasQueuedThreads() && permit.tryAcquire()) {
             List<Runnable> completions = new ArrayList<>();
-            for (Supplier<Runnable> next = queries.poll(); next != null; next = queries.poll()) {
-                completions.add(next.get());
+            for (int left = queries.size(); left > 0; left--) {
+                completions.add(queries.remove().get());
             }
             permit.release();
             completions.forEach(Runnable::run);

@@ -21,7 +21,8 @@ public record SubmitLimits(Duration timeout, Duration keyLifetime, int keysMax) 
     /**
      * A timeout of 10 s, and up to 20 million idempotency keys, each remembered for one hour. With
      * exactly this number, the limit is lowered to the keys that fit into a quarter of each
-     * member's heap, but not below a million.
+     * member's heap, together with those of its other groups. Any other number is lowered to what
+     * fits into half.
      */
     public static final SubmitLimits DEFAULT =
             new SubmitLimits(Duration.ofSeconds(10), Duration.ofHours(1), 20_000_000);

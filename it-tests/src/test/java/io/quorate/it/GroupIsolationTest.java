@@ -141,7 +141,8 @@ class GroupIsolationTest {
         List<CompletionStage<ProposalResult>> results =
                 IntStream.range(0, 80).mapToObj(i -> blocked.propose(LARGE)).toList();
 
-        assertThat(cluster.node(1).status().requestBytes()).isBetween(8L * MIB, 11L * MIB);
+        // Half of the budget; the window of 2 MiB counts at the engine as well.
+        assertThat(cluster.node(1).status().requestBytes()).isBetween(8L * MIB, 12L * MIB);
         assertThat(join(results.get(79))).asString().contains("share of the node's memory");
         assertThat(join(cluster.submit(1, 1, "x".repeat(60_000)))).isEqualTo("1");
         gate.complete(null);

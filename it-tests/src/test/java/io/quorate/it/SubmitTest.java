@@ -18,6 +18,7 @@ import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
+import io.quorate.runtime.group.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,6 +89,34 @@ class SubmitTest {
 
         assertThat(results.stream().map(SubmitTest::join).map(Integer::valueOf).sorted())
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, 600).boxed().toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft,grpc", "paxos,thrift"})
+    void theCommandsOfAThreadKeepTheirOrderAcrossACrashOfTheLeader(String engine, String transport)
+            throws Exception {
+        group = new ReplicaGroup(folder, engine, transport, builder -> builder);
+        group.start(1, 2, 3);
+        int leader = group.leader();
+        int follower = leader % 3 + 1;
+        join(group.at(follower).submit("0"));
+        Polling.await(Group.of(group.replica(follower)).sessions().orElseThrow()::keepsOrder);
+
+        List<CompletionStage<String>> results = new ArrayList<>();
+        for (int i = 1; i < 20_000; i++) {
+            results.add(group.at(follower).submit(Integer.toString(i)));
+            if (i > 2_000) {
+                join(results.get(i - 2_000));
+            }
+            if (i == 10_000) {
+                group.replica(leader).engine().close();
+            }
+        }
+        results.forEach(SubmitTest::join);
+
+        assertThat(group.commandsAt(follower).stream().map(Integer::valueOf).toList())
+                .hasSize(20_000)
+                .isSorted();
     }
 
     @Test

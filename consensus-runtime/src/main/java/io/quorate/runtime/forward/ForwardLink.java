@@ -9,6 +9,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.support.OrderedTasks;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,6 +79,9 @@ public final class ForwardLink {
      * to end. Guarded by itself.
      */
     private final Map<Destination, List<Run>> unsent = new HashMap<>();
+
+    /** Keeps one thread's envelope from overtaking another's. */
+    private final OrderedTasks flushes = new OrderedTasks();
 
     public ForwardLink(PeerCalls.Route route, Sizes sizes) {
         this.route = route;
@@ -187,6 +191,11 @@ public final class ForwardLink {
     }
 
     private void flush(Destination destination) {
+        flushes.add(() -> sendUnsent(destination));
+        flushes.run();
+    }
+
+    private void sendUnsent(Destination destination) {
         List<Run> runs;
         synchronized (unsent) {
             runs = unsent.remove(destination);

@@ -21,6 +21,13 @@ public record Run(long session, long first, List<Bytes> bodies) {
         return new Run(session, sequence, List.of(body));
     }
 
+    /** The bodies from index {@code from} to before {@code to}. */
+    public Run slice(int from, int to) {
+        return to - from == bodies.size()
+                ? this
+                : new Run(session, first + from, bodies.subList(from, to));
+    }
+
     /** Whether a command or outcome with this session and sequence number may be appended. */
     public boolean isContinuedBy(long nextSession, long sequence) {
         return nextSession == session

@@ -1,23 +1,17 @@
 package io.quorate.runtime.generation;
 
 import io.quorate.api.EngineEvent;
-import io.quorate.api.EngineListener;
 import io.quorate.api.EngineStatus;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import io.quorate.runtime.host.Listeners;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Forwards the events of successive engines to the listeners of one replica. */
 final class EventRelay {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EventRelay.class);
+    private final Listeners listeners = new Listeners();
 
-    private final List<EngineListener> listeners = new CopyOnWriteArrayList<>();
-
-    void add(EngineListener listener) {
-        listeners.add(listener);
+    Listeners listeners() {
+        return listeners;
     }
 
     /**
@@ -30,13 +24,13 @@ final class EventRelay {
         int ahead =
                 serving == null ? 0 : from.generation().number() - serving.generation().number();
         if (ahead == 0 || (ahead > 0 && event.kind() != EngineEvent.Kind.STARTED)) {
-            publish(from.translate(event));
+            listeners.publish(from.translate(event));
         }
     }
 
     /** Publishes an event that no engine has emitted, such as a step of an engine change. */
     void publish(EngineEvent.Kind kind, String detail, int group, EngineStatus status) {
-        publish(
+        listeners.publish(
                 new EngineEvent(
                         kind,
                         status.node(),
@@ -45,15 +39,5 @@ final class EventRelay {
                         status.decided(),
                         status.leader(),
                         detail));
-    }
-
-    private void publish(EngineEvent event) {
-        for (EngineListener listener : listeners) {
-            try {
-                listener.onEvent(event);
-            } catch (RuntimeException e) {
-                LOG.error("a listener failed at {}", event, e);
-            }
-        }
     }
 }

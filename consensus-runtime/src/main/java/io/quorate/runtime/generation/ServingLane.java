@@ -2,9 +2,11 @@ package io.quorate.runtime.generation;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.runtime.host.ApplyLane;
+import io.quorate.runtime.host.Listeners;
+import io.quorate.runtime.host.ReplicaEngine;
 import java.util.Optional;
 
-/** Finds the apply lane that serves a group at present. */
+/** Finds the apply lane that serves a group at present, and its engine's listeners. */
 public final class ServingLane {
 
     private ServingLane() {}
@@ -16,6 +18,16 @@ public final class ServingLane {
             return of(running.engine()).map(lane -> whileServing(running.machine(), lane));
         }
         return engine instanceof ApplyLane lane ? Optional.of(lane) : Optional.empty();
+    }
+
+    /** Empty for an engine that calls its listeners in its own way. */
+    public static Optional<Listeners> listenersOf(ConsensusEngine engine) {
+        if (engine instanceof SwitchableEngine switchable) {
+            return Optional.of(switchable.listeners());
+        }
+        return engine instanceof ReplicaEngine<?> hosted
+                ? Optional.of(hosted.listeners())
+                : Optional.empty();
     }
 
     /** The state may pass to the next generation's lane while a task waits. */

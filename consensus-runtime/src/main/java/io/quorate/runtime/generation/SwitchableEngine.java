@@ -22,6 +22,8 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.Listeners;
+import io.quorate.runtime.support.ApplyCost;
 import io.quorate.runtime.support.IdleStatus;
 import io.quorate.runtime.support.OpenResults;
 import java.util.List;
@@ -42,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>Until the first change, this class stores nothing of its own, so the plain engine can open the
  * same storage.
  */
-public final class SwitchableEngine implements ConsensusEngine {
+public final class SwitchableEngine implements ConsensusEngine, ApplyCost.Source {
 
     private static final Logger LOG = LoggerFactory.getLogger(SwitchableEngine.class);
     private static final long BUSY_POLL_NANOS = 5_000_000L;
@@ -339,7 +341,17 @@ public final class SwitchableEngine implements ConsensusEngine {
 
     @Override
     public void addListener(EngineListener listener) {
-        events.add(listener);
+        listeners().add(listener);
+    }
+
+    @Override
+    public Optional<ApplyCost> applyCost() {
+        RunningGeneration running = serving;
+        return running == null ? Optional.empty() : ApplyCost.of(running.engine());
+    }
+
+    Listeners listeners() {
+        return events.listeners();
     }
 
     @Override

@@ -53,15 +53,19 @@ final class Administration implements GroupAdmin {
         return group;
     }
 
+    private <T> CompletionStage<T> deliver(CompletionStage<T> result) {
+        return group.callbacks().forCall().deliver(result);
+    }
+
     @Override
     public CompletionStage<Membership> members() {
-        return operations.view().thenApply(GroupView::membership);
+        return deliver(operations.view().thenApply(GroupView::membership));
     }
 
     @Override
     public CompletionStage<Membership> add(Member member) {
         CompletionStage<Membership> added = edit(present -> withNew(present, member));
-        return member.isVoter() ? promoteAfter(added, member.id()) : added;
+        return deliver(member.isVoter() ? promoteAfter(added, member.id()) : added);
     }
 
     private static List<Member> withNew(Membership present, Member member) {
@@ -78,17 +82,17 @@ final class Administration implements GroupAdmin {
 
     @Override
     public CompletionStage<Membership> promote(NodeId node) {
-        return promoteAfter(members(), node);
+        return deliver(promoteAfter(operations.view(), node));
     }
 
     @Override
     public CompletionStage<Membership> demote(NodeId node) {
-        return setRole(node, Member.Role.LEARNER);
+        return deliver(setRole(node, Member.Role.LEARNER));
     }
 
     @Override
     public CompletionStage<Membership> remove(NodeId node) {
-        return edit(present -> without(present, node));
+        return deliver(edit(present -> without(present, node)));
     }
 
     @Override
@@ -100,7 +104,11 @@ final class Administration implements GroupAdmin {
                                     + node
                                     + " from the group, and let the new node join"));
         }
-        return promoteAfter(requireStopped(node).thenCompose(stopped -> demote(node)), node);
+        return deliver(
+                promoteAfter(
+                        requireStopped(node)
+                                .thenCompose(stopped -> setRole(node, Member.Role.LEARNER)),
+                        node));
     }
 
     /** Fails for a voter that answers its leader. A learner may be left from an earlier call. */
@@ -224,23 +232,24 @@ final class Administration implements GroupAdmin {
 
     @Override
     public CompletionStage<Void> transferLeadership() {
-        return operations.transferLeadership(Optional.empty()).thenAccept(leader -> {});
+        return deliver(operations.transferLeadership(Optional.empty()).thenAccept(leader -> {}));
     }
 
     @Override
     public CompletionStage<Void> transferLeadership(NodeId target) {
-        return operations.transferLeadership(Optional.of(target)).thenAccept(leader -> {});
+        return deliver(operations.transferLeadership(Optional.of(target)).thenAccept(leader -> {}));
     }
 
     @Override
     public CompletionStage<Long> snapshot() {
-        return group.engine().snapshot();
+        return deliver(group.engine().snapshot());
     }
 
     @Override
     public CompletionStage<StateComparison> digest() {
         return group.digests()
                 .map(Digests::compare)
+                .map(this::deliver)
                 .orElseGet(
                         () ->
                                 CompletableFuture.failedStage(
@@ -249,12 +258,14 @@ final class Administration implements GroupAdmin {
 
     @Override
     public CompletionStage<Long> backup(Path file) {
-        return CompletableFuture.allOf().thenCompose(now -> group.backups().save(file, false));
+        return deliver(
+                CompletableFuture.allOf().thenCompose(now -> group.backups().save(file, false)));
     }
 
     @Override
     public CompletionStage<Long> backupLocal(Path file) {
-        return CompletableFuture.allOf().thenCompose(now -> group.backups().save(file, true));
+        return deliver(
+                CompletableFuture.allOf().thenCompose(now -> group.backups().save(file, true)));
     }
 
     @Override
@@ -264,7 +275,10 @@ final class Administration implements GroupAdmin {
 
     @Override
     public CompletionStage<Void> changeEngine(String engine, Map<String, String> settings) {
-        EngineChange change = EngineChange.to(engine).with(settings);
+        return deliver(changeEngine(EngineChange.to(engine).with(settings)));
+    }
+
+    private CompletionStage<Void> changeEngine(EngineChange change) {
         return operations
                 .view()
                 .thenCompose(

@@ -1,10 +1,12 @@
 package io.quorate.runtime.group;
 
 import io.quorate.api.BackupStatus;
+import io.quorate.api.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
+import io.quorate.api.EngineListener;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Replica;
 import io.quorate.api.ReservedGroups;
@@ -18,7 +20,9 @@ import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.host.CallbackThreads;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.session.SubmittedCommands;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One replica of a group, with all that runs between its state machine and its node: the sessions,
@@ -53,6 +58,11 @@ public final class Group implements AutoCloseable {
     private final Optional<ScheduledBackup> scheduled;
     private final Supplier<Optional<String>> history;
     private final List<Supplier<List<Concern>>> concerns = new CopyOnWriteArrayList<>();
+
+    /** Null unless an application uses the group. */
+    private volatile @Nullable CallbackThreads threads;
+
+    private volatile Callbacks callbacks = Callbacks.IN_PLACE;
 
     Group(GroupBuilder plan, OpenParts parts) {
         this.parts = parts;
@@ -180,6 +190,35 @@ public final class Group implements AutoCloseable {
         scheduled.ifPresent(backup -> backup.start(new Subject()));
     }
 
+    /**
+     * Hands the group to an application: its operations, and listeners that are added later, use
+     * the result.
+     */
+    public Callbacks startCallbacks() {
+        CallbackThreads started = threads();
+        callbacks = started;
+        ServingLane.listenersOf(engine).ifPresent(listeners -> listeners.wrapLater(started::wrap));
+        return started;
+    }
+
+    /** Adds an application's listener before the start. */
+    public void addListener(EngineListener listener) {
+        engine.addListener(threads().wrap(listener));
+    }
+
+    private synchronized CallbackThreads threads() {
+        CallbackThreads present = threads;
+        if (present == null) {
+            present = new CallbackThreads(NodeBudget.requestsOf(context, lanes));
+            threads = present;
+        }
+        return present;
+    }
+
+    Callbacks callbacks() {
+        return callbacks;
+    }
+
     /** What the group was built on, with the application's own state machine. */
     public EngineContext context() {
         return context;
@@ -264,5 +303,6 @@ public final class Group implements AutoCloseable {
     @Override
     public void close() {
         parts.close();
+        Optional.ofNullable(threads).ifPresent(CallbackThreads::close);
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.support.ApplyCost;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ final class ApplyPipeline {
     private final GuardedStateMachine stateMachine;
     private final Lanes lanes;
     private final ApplyPace pace;
+    private final ApplyCost cost = new ApplyCost();
     private final LongConsumer onApplied;
     private final Consumer<ConsensusException> onFailure;
 
@@ -48,6 +50,8 @@ final class ApplyPipeline {
     private long handedOver;
     private long applied;
     private boolean busy;
+    private int batchCommands;
+    private long batchBeganNanos;
 
     /** Set on the loop lane, and cleared on the apply lane. */
     private volatile boolean hasTask;
@@ -92,6 +96,10 @@ final class ApplyPipeline {
     /** The newest position that the state machine contains, as far as the loop lane knows. */
     long applied() {
         return applied;
+    }
+
+    ApplyCost cost() {
+        return cost;
     }
 
     /** Whether a batch waits for the apply lane, or runs there. */
@@ -149,13 +157,16 @@ final class ApplyPipeline {
                 handedOver);
         busy = true;
         handedOver = batch.upTo();
-        lanes.apply(() -> apply(batch));
+        batchCommands = batch.items().size();
+        batchBeganNanos = lanes.nanoTime();
+        lanes.applyBatch(batchCommands, () -> apply(batch));
     }
 
     private Batch nextBatch() {
-        List<Item> items = new ArrayList<>(Math.min(queue.size(), BATCH_DECISIONS_MAX));
+        int countMax = Math.min(BATCH_DECISIONS_MAX, cost.batchMax());
+        List<Item> items = new ArrayList<>(Math.min(queue.size(), countMax));
         long bytes = 0;
-        while (!queue.isEmpty() && items.size() < BATCH_DECISIONS_MAX && bytes < BATCH_BYTES_MAX) {
+        while (!queue.isEmpty() && items.size() < countMax && bytes < BATCH_BYTES_MAX) {
             Item item = queue.removeFirst();
             bytes += item.decision().command().size();
             items.add(item);
@@ -180,6 +191,9 @@ final class ApplyPipeline {
                 upTo,
                 handedOver);
         busy = false;
+        if (batchCommands > 0) {
+            cost.onBatch(batchCommands, lanes.nanoTime() - batchBeganNanos);
+        }
         boolean hasAdvanced = upTo > applied;
         applied = Math.max(applied, upTo);
         return hasAdvanced;

@@ -18,6 +18,7 @@ import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.Counters.Count;
+import io.quorate.runtime.support.ApplyCost;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -440,6 +441,7 @@ final class CoreLoop<M> implements Loop<M> {
         sleep.onTicks(due);
         stalls.onElapsed(due * ticks.intervalNanos());
         roundTrip.onTicks(due, board.core());
+        pipeline.cost().onRoundTrip(roundTripNanos());
         probes.onTicks(due);
         for (long i = 0; i < due; i++) {
             requests.ticked();
@@ -525,6 +527,10 @@ final class CoreLoop<M> implements Loop<M> {
 
     EngineStatus status() {
         return board.status();
+    }
+
+    ApplyCost applyCost() {
+        return pipeline.cost();
     }
 
     String quorum() {

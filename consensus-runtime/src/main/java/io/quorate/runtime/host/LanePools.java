@@ -167,6 +167,11 @@ final class LanePools implements LaneSource {
         }
 
         @Override
+        public boolean hasThreads() {
+            return true;
+        }
+
+        @Override
         public void abandonApply() {
             isApplyAbandoned = true;
         }

@@ -31,6 +31,11 @@ public interface Lanes extends AutoCloseable {
     /** Runs a task that uses the state machine. */
     void apply(Runnable task);
 
+    /** As {@link #apply}, for a batch with this many commands, whose cost the simulator models. */
+    default void applyBatch(int commands, Runnable task) {
+        apply(task);
+    }
+
     /**
      * Runs a short disk task that peers wait for, such as loading old records or writing the
      * metadata record. By default it shares the background lane, where a large snapshot can delay
@@ -45,6 +50,14 @@ public interface Lanes extends AutoCloseable {
 
     /** The time of a monotonic clock, in nanoseconds. */
     long nanoTime();
+
+    /**
+     * Whether these lanes run on real threads. A replica in virtual time shares no budget with its
+     * process, or one simulation would depend on another.
+     */
+    default boolean hasThreads() {
+        return false;
+    }
 
     /** Makes {@link #close} return without waiting for the task that runs on the apply lane. */
     default void abandonApply() {}

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class MemoryBudget {
 
     /** The memory that a request takes besides its command. */
-    private static final int OVERHEAD_BYTES = 256;
+    public static final int OVERHEAD_BYTES = 256;
 
     /**
      * The byte count that marks a {@link Share} as closed: so negative that later additions cannot

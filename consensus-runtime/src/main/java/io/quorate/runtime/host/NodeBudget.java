@@ -12,6 +12,10 @@ public final class NodeBudget {
     /** The most groups that are sending a snapshot at once. */
     private static final int SENDERS_MAX = 8;
 
+    /** Shared by the replicas of this process that have no node with a budget. */
+    private static final MemoryBudget PROCESS_REQUESTS =
+            new MemoryBudget(Runtime.getRuntime().maxMemory() / 4);
+
     private final MemoryBudget requests;
     private final Permits taking;
     private final Permits receiving;
@@ -40,6 +44,13 @@ public final class NodeBudget {
         return GroupHost.of(context)
                 .map(GroupHost::budget)
                 .orElseGet(() -> new NodeBudget(Long.MAX_VALUE, 1, 1));
+    }
+
+    /** The memory for the requests of a replica: that of its node, or else that of the process. */
+    public static MemoryBudget requestsOf(EngineContext context, Lanes lanes) {
+        return context.host().isEmpty() && lanes.hasThreads()
+                ? PROCESS_REQUESTS
+                : of(context).requests();
     }
 
     /**

@@ -22,16 +22,17 @@ import io.quorate.api.ReplicaLog;
 import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.Counters.Count;
+import io.quorate.runtime.support.ApplyCost;
 import io.quorate.runtime.support.IdleStatus;
 import io.quorate.runtime.support.PromptListener;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param <M> the core's messages
  */
-public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane {
+public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane, ApplyCost.Source {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaEngine.class);
 
@@ -59,7 +60,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane {
     private final EngineContext context;
     private final Lanes lanes;
     private final GuardedStateMachine state;
-    private final List<EngineListener> listeners = new CopyOnWriteArrayList<>();
+    private final Listeners listeners = new Listeners();
     private final AtomicInteger pendingReads = new AtomicInteger();
     private final AtomicLong unreadBytes = new AtomicLong();
     private final IntConsumer releaseCapacity = this::releaseOne;
@@ -82,7 +83,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane {
         this.state = new GuardedStateMachine(context);
         this.context = context.withStateMachine(state);
         this.lanes = lanes;
-        MemoryBudget budget = NodeBudget.of(context).requests();
+        MemoryBudget budget = NodeBudget.requestsOf(context, lanes);
         this.capacity = new ProposalCapacity(context.limits(), budget.open());
         this.messageShare = budget.open();
         int carried = context.transport().carriedBytesMax();
@@ -392,6 +393,16 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane {
         listeners.add(listener);
     }
 
+    /** Internal. */
+    public Listeners listeners() {
+        return listeners;
+    }
+
+    @Override
+    public Optional<ApplyCost> applyCost() {
+        return Optional.ofNullable(loop).map(CoreLoop::applyCost);
+    }
+
     @Override
     public void stopFor(ConsensusError error) {
         CoreLoop<M> running = loop;
@@ -478,13 +489,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane {
             // node's memory budget.
             messageShare.close();
         }
-        for (EngineListener listener : listeners) {
-            try {
-                listener.onEvent(event);
-            } catch (RuntimeException e) {
-                LOG.error("a listener failed at {}", event, e);
-            }
-        }
+        listeners.publish(event);
     }
 
     private ConsensusError whyIdle() {

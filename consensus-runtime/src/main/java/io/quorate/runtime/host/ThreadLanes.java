@@ -90,6 +90,11 @@ final class ThreadLanes implements Lanes {
     }
 
     @Override
+    public boolean hasThreads() {
+        return true;
+    }
+
+    @Override
     public void abandonApply() {
         threads.remove(applyThread);
     }

@@ -1,5 +1,6 @@
 package io.quorate.runtime.host;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: while tasks wait, a thread is being woken, or all threads are running tasks.
  */
 final class WorkerPool implements Executor {
-    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private final long idleNanos;
 
     private final int threadsMax;
     private final ThreadFactory factory;
@@ -28,6 +29,11 @@ final class WorkerPool implements Executor {
     private boolean isClosed;
 
     WorkerPool(int threadsMax, ThreadFactory factory) {
+        this(threadsMax, Duration.ofSeconds(30), factory);
+    }
+
+    WorkerPool(int threadsMax, Duration idle, ThreadFactory factory) {
+        this.idleNanos = idle.toNanos();
         this.threadsMax = threadsMax;
         this.factory = factory;
     }
@@ -79,7 +85,7 @@ final class WorkerPool implements Executor {
     /** Waits for a task; null if the thread must exit. */
     private @Nullable Runnable take() {
         Thread self = Thread.currentThread();
-        long deadline = System.nanoTime() + IDLE_NANOS;
+        long deadline = System.nanoTime() + idleNanos;
         for (boolean hasParked = false; ; hasParked = true) {
             // A task may have left the interrupt flag set, which would end each park at once.
             Thread.interrupted();

@@ -27,6 +27,8 @@
  *       NodeBudget} the shared limits, and {@code GroupSleep} puts idle replicas to sleep.
  *   <li>Reports: {@code StatusBoard} publishes health and events, and {@code Counters} has the
  *       host's metrics.
+ *   <li>An application's code: {@link CallbackThreads} runs its queries, callbacks and {@link
+ *       Listeners}.
  * </ul>
  */
 @NullMarked

@@ -1,6 +1,7 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
@@ -180,6 +181,11 @@ final class HostedGroup implements ReplicaRuntime.Group {
     @Override
     public GroupTransport transport() {
         return transport;
+    }
+
+    @Override
+    public Callbacks startCallbacks() {
+        return group.startCallbacks();
     }
 
     @Override

@@ -141,7 +141,7 @@ final class ReplicaStart {
                                         () -> gate.status().id())
                                 .addresses(plan.transport()::addressProblem)
                                 .build());
-        plan.listeners().forEach(group.engine()::addListener);
+        plan.listeners().forEach(group::addListener);
         group.addConcerns(() -> gate.status().concerns());
         group.addConcerns(() -> dataLoss(group));
         start(group, store.unusedHistory().filter(any -> mayRejoin));

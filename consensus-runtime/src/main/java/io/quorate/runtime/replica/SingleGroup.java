@@ -1,5 +1,6 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.api.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.GroupAdmin;
@@ -29,6 +30,11 @@ record SingleGroup(Group group, OpenParts parts) implements ReplicaRuntime.Group
     @Override
     public Transport transport() {
         return group.context().transport();
+    }
+
+    @Override
+    public Callbacks startCallbacks() {
+        return group.startCallbacks();
     }
 
     @Override

@@ -21,8 +21,9 @@ final class Announcements {
     /**
      * @param version that of its state machine; 0 if it declares none
      * @param keyBytes the heap that it can spare for idempotency keys
+     * @param knowsOrder whether its build understands ordered calls
      */
-    private record Heard(int version, long keyBytes, long atNanos) {}
+    private record Heard(int version, long keyBytes, boolean knowsOrder, long atNanos) {}
 
     private final NodeId self;
     private final int ownVersion;
@@ -32,6 +33,8 @@ final class Announcements {
     private volatile long peersKeyBytes = Long.MAX_VALUE;
     private volatile List<Member> members = List.of();
     private volatile boolean hasHeardAll;
+
+    private volatile boolean mayOrder;
 
     Announcements(NodeId self, int ownVersion, LongSupplier ownKeyBytes, LongSupplier nanoTime) {
         this.self = self;
@@ -43,6 +46,7 @@ final class Announcements {
     void writeOwn(DataOutputStream out) throws IOException {
         out.writeInt(ownVersion);
         out.writeLong(ownKeyBytes.getAsLong());
+        out.writeBoolean(mayOrder);
     }
 
     synchronized void read(NodeId peer, ByteBuffer in) {
@@ -50,8 +54,11 @@ final class Announcements {
         heard.put(
                 peer,
                 in.remaining() >= Integer.BYTES + Long.BYTES
-                        ? new Heard(in.getInt(), in.getLong(), now)
-                        : new Heard(0, 0, now));
+                        ? new Heard(in.getInt(), in.getLong(), in.hasRemaining(), now)
+                        : new Heard(0, Long.MAX_VALUE, false, now));
+        if (in.hasRemaining() && in.get() != 0) {
+            onOrderBegun();
+        }
         update();
     }
 
@@ -77,6 +84,24 @@ final class Announcements {
                         && members.stream()
                                 .map(Member::id)
                                 .allMatch(id -> id.equals(self) || heard.containsKey(id));
+        if (hasHeardAll && heard.values().stream().allMatch(Heard::knowsOrder)) {
+            mayOrder = true;
+        }
+    }
+
+    /**
+     * Records that another replica, or an earlier boot, has found that all members know the order.
+     */
+    void onOrderBegun() {
+        mayOrder = true;
+    }
+
+    /**
+     * Whether calls may be {@linkplain SessionCommand.Call#isOrdered ordered}. Once true, it stays
+     * so.
+     */
+    boolean mayOrder() {
+        return mayOrder;
     }
 
     boolean hasHeardAll() {

@@ -56,15 +56,15 @@ final class CallBatch {
         bytes += submission.command().size();
     }
 
-    Run encode() {
+    Run encode(Route route) {
         List<Bytes> calls = new ArrayList<>(submissions.size());
         for (Submission submission : submissions) {
-            calls.add(encode(first + calls.size(), submission));
+            calls.add(encode(first + calls.size(), submission, route));
         }
         return new Run(session, first, calls);
     }
 
-    private Bytes encode(long sequence, Submission submission) {
+    private Bytes encode(long sequence, Submission submission, Route route) {
         SessionCommand.Key key = submission.key();
         Bytes call =
                 new SessionCommand.Call(
@@ -72,8 +72,11 @@ final class CallBatch {
                                 session,
                                 sequence,
                                 acknowledged,
-                                key == null ? null : key.extendedBy(view.possibleJumpMillis()),
-                                submission.command())
+                                key == null
+                                        ? null
+                                        : key.asSent(view.possibleJumpMillis(), route.keysMax()),
+                                submission.command(),
+                                route.mayOrder())
                         .encode();
         return ContextCommand.Requiring.wrap(submission.requiredVersion(), call);
     }

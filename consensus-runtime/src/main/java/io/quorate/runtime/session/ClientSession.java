@@ -1,14 +1,22 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import io.quorate.api.session.SequenceWindow;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.admission.SendWindow;
+import io.quorate.runtime.forward.Run;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The submitting side of one session: the commands in flight, by their sequence numbers. A number
  * is acknowledged once it and all lower ones are removed. Not thread-safe.
+ *
+ * <p>The group refuses a command whose predecessor is missing. So sending goes back to the first
+ * one that has failed, and goes on from there in order.
  */
 final class ClientSession {
 
@@ -18,15 +26,29 @@ final class ClientSession {
      */
     private static final long BYTES_MAX = 16 << 20;
 
+    /** An idle session leaves results of up to this size with the group. */
+    private static final long KEPT_BYTES_MAX = 16 << 10;
+
     private final long id;
     private final SequenceWindow<Submission> inFlight = new SequenceWindow<>(0);
     private long last;
     private long bytes;
+    private final SendWindow window;
+
+    /** The node that gets the commands. */
+    private @Nullable NodeId leader;
+
+    /** The commands in flight up to this number are on their way to it, in order. */
+    private long sent;
+
+    /** The size of the results that have arrived since a command last acknowledged any. */
+    private long keptBytes;
 
     /** The timestamp at which the group last confirmed that the session is open. */
     private long confirmedMillis;
 
-    ClientSession(long id, long nowMillis) {
+    ClientSession(long id, long nowMillis, SendWindow window) {
+        this.window = window;
         this.id = id;
         this.confirmedMillis = nowMillis;
     }
@@ -48,8 +70,11 @@ final class ClientSession {
         return last == acknowledged();
     }
 
+    /** Whether a new command may follow those in flight. */
     boolean hasRoom() {
-        return last - acknowledged() < SessionCommand.WINDOW_SIZE && bytes < BYTES_MAX;
+        return sent == last
+                && last - acknowledged() < SessionCommand.WINDOW_SIZE
+                && bytes < BYTES_MAX;
     }
 
     void confirm(long nowMillis) {
@@ -65,7 +90,81 @@ final class ClientSession {
         Invariant.check(hasRoom(), "command %d is added to the full session %d", last + 1, id);
         inFlight.put(++last, submission);
         bytes += submission.command().size();
+        window.onSent(submission.command().size());
+        sent = last;
+        keptBytes = 0;
         return last;
+    }
+
+    /**
+     * Takes the next command that must be sent again now, and returns its number; 0 if there is
+     * none.
+     */
+    long nextRetry(Route.View view) {
+        if (!view.leader().equals(leader)) {
+            leader = view.leader();
+            sent = 0;
+        }
+        sent = Math.max(sent, acknowledged());
+        while (sent < last) {
+            Submission next = inFlight.get(sent + 1);
+            if (next != null
+                    && (next.isOver(view.atNanos())
+                            || !next.retry().isDue(view.leader(), view.atNanos()))) {
+                return 0;
+            }
+            sent++;
+            if (next != null) {
+                return sent;
+            }
+        }
+        return 0;
+    }
+
+    /** Schedules another attempt for a command that was refused or lost. */
+    void retry(long sequence, long nowNanos) {
+        Submission failed = inFlight.get(sequence);
+        if (failed != null && failed.retry().isAwaited()) {
+            failed.setRetry(failed.retry().refused(nowNanos));
+            sent = Math.min(sent, sequence - 1);
+        }
+    }
+
+    /**
+     * As {@link #retry}, for a command that came out of order. Outcomes arrive in order, so the
+     * commands that were sent before it, and have none, were lost.
+     */
+    void retryUpTo(long sequence, long nowNanos) {
+        long floor = sequence <= sent ? acknowledged() : sent;
+        for (long each = sequence; each > floor; each--) {
+            Submission earlier = inFlight.get(each);
+            if (earlier != null && !earlier.retry().isAwaited()) {
+                return;
+            }
+            retry(each, nowNanos);
+        }
+    }
+
+    /** A call without effect that lets the group forget large results, if no command will do so. */
+    Optional<Run> takeAcknowledgement() {
+        if (!isIdle() || keptBytes <= KEPT_BYTES_MAX) {
+            return Optional.empty();
+        }
+        keptBytes = 0;
+        return Optional.of(
+                Run.of(
+                        id,
+                        last,
+                        new SessionCommand.Call(
+                                        confirmedMillis, id, last, last, null, Bytes.EMPTY, false)
+                                .encode()));
+    }
+
+    /** Removes a command that has its final outcome. */
+    void finish(long sequence, int outcomeBytes, long nowNanos) {
+        keptBytes += outcomeBytes;
+        window.onResult(outcomeBytes);
+        window.onSucceeded(take(sequence), nowNanos);
     }
 
     @Nullable Submission get(long sequence) {
@@ -74,17 +173,24 @@ final class ClientSession {
 
     /** Removes a command in flight, which must never be sent again. */
     void remove(long sequence) {
-        bytes -= Objects.requireNonNull(inFlight.get(sequence)).command().size();
+        window.onFailed(take(sequence));
+    }
+
+    /** Removes a command, and returns its size. */
+    private int take(long sequence) {
+        int size = Objects.requireNonNull(inFlight.get(sequence)).command().size();
+        bytes -= size;
         inFlight.remove(sequence);
         long floor = acknowledged();
         while (floor < last && inFlight.get(floor + 1) == null) {
             floor++;
         }
         inFlight.raiseFloor(floor, removed -> {});
+        return size;
     }
 
-    /** Visits the commands in flight. */
-    void forEach(Consumer<Submission> visitor) {
-        inFlight.forEach((submission, sequence) -> visitor.accept(submission));
+    /** Visits the commands in flight, with their numbers. */
+    void forEach(ObjLongConsumer<Submission> visitor) {
+        inFlight.forEach(visitor);
     }
 }

@@ -41,6 +41,7 @@ final class Deduplicator {
     private final SessionRows rows;
     private final Listener listener;
     private final LongConsumer onBlank;
+    private LongConsumer onOrderedCall = position -> {};
     private final SessionTable sessions = new SessionTable(SessionCommand.WINDOW_SIZE);
     private final IdempotencyKeys keys;
     private final ReplicatedContext context;
@@ -63,6 +64,11 @@ final class Deduplicator {
         this.listener = listener;
         this.keys = new IdempotencyKeys(rows);
         this.context = new ReplicatedContext(machine, rows, this::timeMillis);
+    }
+
+    /** Sets who receives the positions of ordered calls. Call it before anything is applied. */
+    void setOrderListener(LongConsumer receiver) {
+        onOrderedCall = receiver;
     }
 
     ReplicatedContext context() {
@@ -121,6 +127,9 @@ final class Deduplicator {
         }
         SessionCommand command = SessionCommand.decode(first.command());
         if (command instanceof SessionCommand.Call call) {
+            if (call.isOrdered()) {
+                onOrderedCall.accept(first.position());
+            }
             List<Bytes> outcomes = call(call, decisions, state);
             for (int i = 0; i < outcomes.size(); i++) {
                 listener.onOutcome(call.session(), call.sequence() + i, outcomes.get(i));
@@ -233,6 +242,9 @@ final class Deduplicator {
         if (!sessions.isInWindow(session, call.sequence())) {
             return List.of(Outcome.retry("the command was already acknowledged").encode());
         }
+        if (call.isOrdered() && !isNext(call, session)) {
+            return List.of(Outcome.of(Outcome.Kind.OUT_OF_ORDER).encode());
+        }
         SessionCommand.Key key = call.key();
         List<Bytes> outcomes =
                 key == null
@@ -247,6 +259,11 @@ final class Deduplicator {
             rows.putOutcome(call.session(), call.sequence() + i, outcomes.get(i));
         }
         return outcomes;
+    }
+
+    private static boolean isNext(SessionCommand.Call call, SessionTable.Session session) {
+        long previous = call.sequence() - 1;
+        return previous <= session.acknowledged() || session.outcome(previous) != null;
     }
 
     /**

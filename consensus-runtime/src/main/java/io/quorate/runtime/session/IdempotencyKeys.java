@@ -23,8 +23,8 @@ final class IdempotencyKeys {
     /** The heap that a key takes beside its packed bytes, on average. */
     private static final int OVERHEAD_BYTES = 45;
 
-    /** The keys that a group has room for by default, however small the members' heaps are. */
-    private static final int DEFAULT_COUNT_MIN = 1_000_000;
+    /** The keys that a member is taken to have room for until it is heard. */
+    private static final int UNHEARD_COUNT = 1_000_000;
 
     private final SessionRows rows;
     private final KeyHeap heap;
@@ -52,18 +52,18 @@ final class IdempotencyKeys {
     /**
      * The limit that a new command carries. Any thread may call this.
      *
-     * @param spareBytes what every member that was heard can spare; this lowers only the default
+     * @param spareBytes what every member that was heard can spare; a limit that the application
+     *     has chosen may take twice as much
      * @param hasHeardAll if not, the default does not rise. Nor does it fall for that reason, which
      *     would refuse all new keys of a busy group while a member is down
      */
     int countMax(SubmitLimits limits, long spareBytes, boolean hasHeardAll) {
         if (limits.keysMax() != SubmitLimits.DEFAULT.keysMax()) {
-            return limits.keysMax();
+            return (int) Math.min(limits.keysMax(), spareBytes / bytesPerKey * 2);
         }
         long fitting = Math.min(limits.keysMax(), spareBytes / bytesPerKey);
         return (int)
-                Math.max(
-                        DEFAULT_COUNT_MIN, hasHeardAll ? fitting : Math.min(fitting, lastCountMax));
+                (hasHeardAll ? fitting : Math.min(fitting, Math.max(UNHEARD_COUNT, lastCountMax)));
     }
 
     void onLoaded() {

@@ -25,7 +25,9 @@ record Outcome(Kind kind, Bytes detail) {
         /** The group has reached its limit of idempotency keys. This outcome is final. */
         TOO_MANY_KEYS,
         /** This attempt has failed, and another one may succeed; the detail says why. */
-        RETRY
+        RETRY,
+        /** An ordered call has not run, since the one before it is missing. */
+        OUT_OF_ORDER
     }
 
     private static final List<Kind> KINDS = List.of(Kind.values());

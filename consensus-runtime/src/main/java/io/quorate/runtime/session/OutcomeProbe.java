@@ -36,6 +36,11 @@ final class OutcomeProbe {
         return Optional.of(Run.of(SESSION, view.atNanos(), new SessionCommand.Blank().encode()));
     }
 
+    /** Postpones the next probe. While the oldest commands complete, the others only wait. */
+    void onProgress(Route.View view) {
+        retry = RetryTimer.UNSENT.sent(view.leader(), view.atNanos());
+    }
+
     /**
      * Handles the outcome of a probe. Returns when it was sent, unless the leader has refused it,
      * which proves nothing.

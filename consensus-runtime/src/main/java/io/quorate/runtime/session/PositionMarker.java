@@ -19,6 +19,7 @@ final class PositionMarker {
     private static final int FIRST_SESSION_KEYS = (1 << 30) + (1 << 16);
 
     private static final int FIRST_BLANK_KEYS = (1 << 30) + (2 << 16);
+    private static final int FIRST_ORDERED_KEYS = (1 << 30) + (9 << 16);
 
     private final Storage storage;
     private final int key;
@@ -51,6 +52,11 @@ final class PositionMarker {
      */
     static PositionMarker firstBlank(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_BLANK_KEYS + context.group());
+    }
+
+    /** The marker for the first ordered call, which proves that all members understand those. */
+    static PositionMarker firstOrderedCall(EngineContext context) {
+        return new PositionMarker(context.storage(), FIRST_ORDERED_KEYS + context.group());
     }
 
     /** Stores the position durably, unless one is stored. Only the apply thread calls this. */

@@ -36,22 +36,12 @@ final class ReadRetries {
     private final Lanes lanes;
     private final long timeoutNanos;
     private final int waitingMax;
-    private final boolean handsOff;
+
     private List<Read> waiting = new ArrayList<>();
-    private List<Runnable> completions = new ArrayList<>();
+
     private volatile @Nullable ConsensusError failure;
 
-    /**
-     * @param handsOff whether to complete reads on the apply lane instead of the engine's thread.
-     *     The engine's thread may serve other groups too, and a slow query on it would delay them
-     */
-    ReadRetries(
-            ConsensusEngine engine,
-            Lanes lanes,
-            Duration timeout,
-            int waitingMax,
-            boolean handsOff) {
-        this.handsOff = handsOff;
+    ReadRetries(ConsensusEngine engine, Lanes lanes, Duration timeout, int waitingMax) {
         this.engine = engine;
         this.lanes = lanes;
         this.timeoutNanos = timeout.toNanos();
@@ -77,39 +67,9 @@ final class ReadRetries {
                                     && result instanceof ReadResult.Refused refused
                                     && isTemporary(refused.error())
                                     && postpone(read))) {
-                                complete(read, result);
+                                read.result.complete(result);
                             }
                         });
-    }
-
-    private void complete(Read read, ReadResult result) {
-        if (!handsOff || !handOff(() -> read.result.complete(result))) {
-            read.result.complete(result);
-        }
-    }
-
-    /**
-     * Queues a completion for the apply lane. Returns false, without queuing it, after {@link
-     * #fail}, because the lanes may then be closed.
-     */
-    private synchronized boolean handOff(Runnable completion) {
-        if (failure != null) {
-            return false;
-        }
-        if (completions.isEmpty()) {
-            lanes.apply(this::runCompletions);
-        }
-        completions.add(completion);
-        return true;
-    }
-
-    private void runCompletions() {
-        List<Runnable> due;
-        synchronized (this) {
-            due = completions;
-            completions = new ArrayList<>();
-        }
-        due.forEach(Runnable::run);
     }
 
     /** Whether a read that meets this error is retried until its deadline. */
@@ -155,6 +115,5 @@ final class ReadRetries {
             }
         }
         retry();
-        runCompletions();
     }
 }

@@ -18,9 +18,13 @@ import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.session.ClockReadings;
+import io.quorate.runtime.admission.AdmissionQueue;
+import io.quorate.runtime.admission.PendingLimit;
+import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
 import java.util.Objects;
@@ -43,6 +47,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private record Running(
             SessionProposer proposer,
             Submitter submitter,
+            AdmissionQueue<ProposalResult> proposals,
             ReadRetries reads,
             Versioning versioning) {}
 
@@ -88,6 +93,9 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         this.link = linkOf(context);
         PositionMarker firstBlank = PositionMarker.firstBlank(context);
         this.deduplicator = new Deduplicator(state, rows, this::onApplied, firstBlank::set);
+        if (!lanes.hasThreads()) {
+            deduplicator.keys().heap().detach();
+        }
         StateVersion version = deduplicator.context().own();
         if (lacksRows && version.isDeclared()) {
             throw new ConsensusError.Invalid(
@@ -108,6 +116,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         deduplicator::timeMillis,
                         lacksRows,
                         firstBlank::isSet);
+        rememberOrder();
         this.stateMachine = wrap(state, rows, deduplicator, marker::set);
 
         if (applied > 0) {
@@ -121,6 +130,19 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                     + " A state that survives restarts must be a DurableStateMachine")
                     .asException();
         }
+    }
+
+    /** Once calls are ordered they stay so, also if a member is down when this replica starts. */
+    private void rememberOrder() {
+        PositionMarker first = PositionMarker.firstOrderedCall(context);
+        if (first.isSet()) {
+            clocks.announcements().onOrderBegun();
+        }
+        deduplicator.setOrderListener(
+                position -> {
+                    first.set(position);
+                    clocks.announcements().onOrderBegun();
+                });
     }
 
     private static ForwardLink linkOf(EngineContext context) {
@@ -143,11 +165,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
      */
     public static StateMachine withSessions(StateMachine state) {
         SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
-        return wrap(
-                state,
-                rows,
-                new Deduplicator(state, rows, (session, sequence, outcome) -> {}, position -> {}),
-                position -> {});
+        Deduplicator deduplicator =
+                new Deduplicator(state, rows, (session, sequence, outcome) -> {}, position -> {});
+        deduplicator.keys().heap().detach();
+        return wrap(state, rows, deduplicator, position -> {});
     }
 
     private static StateMachine wrap(
@@ -166,11 +187,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     public void start(ConsensusEngine engine) {
         ReadRetries reads =
                 new ReadRetries(
-                        engine,
-                        lanes,
-                        limits.timeout(),
-                        context.limits().pendingReadsMax(),
-                        context.host().isPresent());
+                        engine, lanes, limits.timeout(), context.limits().pendingReadsMax());
         Versioning versioning =
                 new Versioning(
                         engine,
@@ -183,21 +200,32 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         SessionProposer proposer =
                 new SessionProposer(
                         engine, deduplicator, clocks, versioning.stamper(), lanes::nanoTime);
-        Route route = new Route(context.self(), engine, link, clocks, proposer);
-
+        Route route = new Route(context.self(), engine, link, clocks, proposer, this::keysMax);
+        MemoryBudget memory = NodeBudget.requestsOf(context, lanes);
         running =
                 new Running(
                         proposer,
                         new Submitter(
                                 route,
                                 lanes,
-                                context.limits(),
+                                new PendingLimit(context.limits(), memory),
+                                new SendWindow(engine),
                                 limits.timeout(),
-                                context.seed(),
-                                NodeBudget.of(context).requests().open()),
+                                context.seed()),
+                        new AdmissionQueue<>(
+                                engine,
+                                context.limits(),
+                                new PendingLimit(context.limits(), memory),
+                                lanes::nanoTime,
+                                (result, failure) -> result instanceof ProposalResult.Decided),
                         reads,
                         versioning);
         link.listen(this::onRun);
+        // The peers would otherwise go by the room of its last announcement for seconds.
+        deduplicator
+                .keys()
+                .heap()
+                .whenExceeded(() -> clocks.ask(engine.status().membership(), lanes.nanoTime()));
         versioning.start();
     }
 
@@ -288,7 +316,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                         "commands that begin with "
                                                 + SessionCommand.MARK.toHex()
                                                 + " are reserved for sessions")))
-                : running().versioning.propose(command);
+                : running()
+                        .proposals
+                        .pass(command.size(), () -> running().versioning.propose(command))
+                        .exceptionally(Stamper::refusalOf);
     }
 
     @Override
@@ -353,8 +384,13 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             link.close();
             refuseAll(new ConsensusError.Closed());
         }
-        deduplicator.keys().heap().set(0);
+        deduplicator.keys().heap().detach();
         lanes.close();
+    }
+
+    /** Whether all members are known to apply this replica's commands in order. Internal. */
+    public boolean keepsOrder() {
+        return clocks.announcements().mayOrder();
     }
 
     /**

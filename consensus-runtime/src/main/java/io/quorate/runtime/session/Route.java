@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends session commands to the leader, be it this node or a peer. Thread-safe. */
@@ -39,6 +40,7 @@ final class Route {
     private final ForwardLink link;
     private final PeerClocks clocks;
     private final SessionProposer proposer;
+    private final IntSupplier keysMax;
     private volatile @Nullable View view;
 
     Route(
@@ -46,7 +48,9 @@ final class Route {
             ConsensusEngine engine,
             ForwardLink link,
             PeerClocks clocks,
-            SessionProposer proposer) {
+            SessionProposer proposer,
+            IntSupplier keysMax) {
+        this.keysMax = keysMax;
         this.self = self;
         this.engine = engine;
         this.link = link;
@@ -73,6 +77,16 @@ final class Route {
         View fresh = new View(nowNanos, status.leader().orElse(self), timestamp, jump, failure);
         view = fresh;
         return fresh;
+    }
+
+    /** See {@link Announcements#mayOrder}. */
+    boolean mayOrder() {
+        return clocks.announcements().mayOrder();
+    }
+
+    /** The limit of idempotency keys for a command that is sent now. */
+    int keysMax() {
+        return keysMax.getAsInt();
     }
 
     boolean isLocal(NodeId leader) {

@@ -30,6 +30,8 @@ sealed interface SessionCommand {
     byte OPEN = 1;
     byte CALL = 2;
     byte KEYED_CALL = 3;
+    byte ORDERED_CALL = 8;
+    byte ORDERED_KEYED_CALL = 9;
 
     Bytes encode();
 
@@ -58,6 +60,7 @@ sealed interface SessionCommand {
      *
      * @param sequence its number in the session, from 1 up; the same in each retry
      * @param acknowledged the commands up to this number will not be sent again
+     * @param isOrdered whether it runs only if the command before it has run, or is acknowledged
      */
     record Call(
             long timeMillis,
@@ -65,8 +68,16 @@ sealed interface SessionCommand {
             long sequence,
             long acknowledged,
             @Nullable Key key,
-            Bytes command)
+            Bytes command,
+            boolean isOrdered)
             implements SessionCommand {
+
+        private byte kind() {
+            if (isOrdered) {
+                return key == null ? ORDERED_CALL : ORDERED_KEYED_CALL;
+            }
+            return key == null ? CALL : KEYED_CALL;
+        }
 
         /** The bytes that the encoding adds to the application's command. */
         static int overhead(@Nullable Key key) {
@@ -94,7 +105,7 @@ sealed interface SessionCommand {
         boolean isContinuedBy(Bytes next, int distance) {
             return next.size() >= overhead(null)
                     && isMarked(next)
-                    && next.get(Long.BYTES) == CALL
+                    && next.get(Long.BYTES) == (isOrdered ? ORDERED_CALL : CALL)
                     && number(next, 0) == timeMillis
                     && number(next, 1) == session
                     && number(next, 2) == sequence + distance
@@ -104,7 +115,7 @@ sealed interface SessionCommand {
         @Override
         public Bytes encode() {
             byte[] bytes = new byte[overhead(key) + command.size()];
-            ByteBuffer out = header(key == null ? CALL : KEYED_CALL, bytes);
+            ByteBuffer out = header(kind(), bytes);
             out.putLong(timeMillis).putLong(session).putLong(sequence);
             out.putShort((short) (sequence - acknowledged));
             if (key != null) {
@@ -121,8 +132,8 @@ sealed interface SessionCommand {
      * lifetime and the number of such keys.
      */
     record Key(long lifetimeMillis, int keysMax, Bytes name) {
-        Key extendedBy(long millis) {
-            return new Key(lifetimeMillis + millis, keysMax, name);
+        Key asSent(long millis, int countMax) {
+            return new Key(lifetimeMillis + millis, countMax, name);
         }
     }
 
@@ -159,7 +170,9 @@ sealed interface SessionCommand {
                 requireSize(command, MARK.size() + 1 + 2 * Long.BYTES);
                 yield new Open(number(command, 0), number(command, 1));
             }
-            case CALL, KEYED_CALL -> decodeCall(command, kind == KEYED_CALL);
+            case CALL, KEYED_CALL -> decodeCall(command, kind == KEYED_CALL, false);
+            case ORDERED_CALL, ORDERED_KEYED_CALL ->
+                    decodeCall(command, kind == ORDERED_KEYED_CALL, true);
             default ->
                     throw new IllegalArgumentException(
                             "a session command of kind "
@@ -187,7 +200,7 @@ sealed interface SessionCommand {
         return command.getLong(Long.BYTES + 1 + index * Long.BYTES);
     }
 
-    private static Call decodeCall(Bytes command, boolean hasKey) {
+    private static Call decodeCall(Bytes command, boolean hasKey, boolean isOrdered) {
         requireSize(command, Call.overhead(null));
         Key key = hasKey ? readKey(command) : null;
         return new Call(
@@ -196,7 +209,8 @@ sealed interface SessionCommand {
                 number(command, 2),
                 acknowledgedBy(command),
                 key,
-                command.slice(Call.overhead(key), command.size()));
+                command.slice(Call.overhead(key), command.size()),
+                isOrdered);
     }
 
     /**

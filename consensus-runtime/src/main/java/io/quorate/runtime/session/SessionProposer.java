@@ -9,6 +9,7 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.forward.Run;
+import io.quorate.runtime.support.ApplyCost;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
 final class SessionProposer {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionProposer.class);
+
+    private static final int RUNS_PER_BATCH = 4;
 
     private final ConsensusEngine engine;
     private final Deduplicator deduplicator;
@@ -54,6 +57,19 @@ final class SessionProposer {
 
     /** Proposes commands, and passes their encoded {@link Outcome}s to the callback. */
     void relay(Run commands, Consumer<Run> callback) {
+        // The outcomes of a run come together, so one of costly commands would empty its sender's
+        // window.
+        int lengthMax =
+                ApplyCost.of(engine)
+                        .map(cost -> Math.max(1, cost.batchMax() / RUNS_PER_BATCH))
+                        .orElse(Run.LENGTH_MAX);
+        int count = commands.bodies().size();
+        for (int from = 0; from < count; from += lengthMax) {
+            relayTogether(commands.slice(from, Math.min(count, from + lengthMax)), callback);
+        }
+    }
+
+    private void relayTogether(Run commands, Consumer<Run> callback) {
         propose(commands.bodies(), true, Set.of())
                 .thenAccept(results -> callback.accept(commands.answeredBy(outcomesOf(results))))
                 .exceptionally(

@@ -16,6 +16,7 @@ final class Submission {
     private final CompletableFuture<Bytes> result = new CompletableFuture<>();
     private long deadlineNanos;
     private RetryTimer retry = RetryTimer.UNSENT;
+    private volatile boolean isHeld;
 
     Submission(SessionCommand.@Nullable Key key, Bytes command, int requiredVersion) {
         this.requiredVersion = requiredVersion;
@@ -47,17 +48,26 @@ final class Submission {
         this.retry = retry;
     }
 
+    /** Whether it waits for a {@link VersionCheck}. It keeps its place in the order meanwhile. */
+    boolean isHeld() {
+        return isHeld;
+    }
+
+    void setHeld(boolean held) {
+        isHeld = held;
+    }
+
+    long deadlineNanos() {
+        return deadlineNanos;
+    }
+
     void setDeadline(long nanos) {
         deadlineNanos = nanos;
     }
 
-    /** Whether the caller has cancelled the future, or has completed it in another way. */
-    boolean isAbandoned() {
-        return result.isDone();
-    }
-
-    boolean isLate(long nowNanos) {
-        return nowNanos - deadlineNanos >= 0;
+    /** Whether it has timed out, or its caller has given up. It must not be sent from then on. */
+    boolean isOver(long nowNanos) {
+        return result.isDone() || nowNanos - deadlineNanos >= 0;
     }
 
     /** Completes the command with a final outcome. */

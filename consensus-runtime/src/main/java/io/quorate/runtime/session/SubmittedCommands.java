@@ -48,6 +48,7 @@ public final class SubmittedCommands {
         }
         if (!ContextCommand.isOne(command)) {
             return SessionCommand.decode(command) instanceof SessionCommand.Call call
+                            && call.sequence() > call.acknowledged()
                     ? Optional.of(call.command())
                     : Optional.empty();
         }

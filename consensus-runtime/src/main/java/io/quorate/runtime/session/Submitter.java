@@ -3,15 +3,17 @@ package io.quorate.runtime.session;
 import io.quorate.api.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.EngineLimits;
-import io.quorate.runtime.Invariant;
+import io.quorate.api.support.Backlog;
+import io.quorate.runtime.admission.PendingLimit;
+import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.Lanes;
-import io.quorate.runtime.host.MemoryBudget;
+import io.quorate.runtime.support.OrderedTasks;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -21,13 +23,15 @@ import org.jspecify.annotations.Nullable;
  * Sends submitted commands to the leader within one session, and retries each until it has a result
  * or times out, or its caller gives up. A command is sent again after a refusal, to a new leader,
  * or if an {@link OutcomeProbe} shows its loss. Commands wait in a queue while there is no session,
- * or its window is full.
+ * or the {@link SendWindow} is full. Only those are refused in an overload, since no copy of them
+ * exists.
  *
  * <p>Commands are sent and completed in {@link Run}s, which share the cost of the clock, the locks
  * and the engine's bookkeeping. A run contains the commands of one {@link Burst}, or those that
  * arrive before the loop lane's thread has woken up. No timer delays a command to fill a run.
  *
  * <p>Invariant: a command belongs to one session and has one sequence number, in all its attempts.
+ * The numbers follow the order of the calls.
  *
  * <p>Thread-safe. Methods that hold the lock only collect actions, which send commands and complete
  * futures; the actions run after the lock is released.
@@ -57,8 +61,10 @@ final class Submitter {
     private final Route route;
     private final OutcomeProbe probe;
     private final Lanes lanes;
-    private final EngineLimits limits;
-    private final MemoryBudget.Share memory;
+    private final PendingLimit pending;
+    private final SendWindow window;
+    private final Backlog backlog;
+    private final OrderedTasks sends = new OrderedTasks();
     private final Duration timeout;
     private final long sessionTimeoutMillis;
 
@@ -83,8 +89,7 @@ final class Submitter {
     private long openRequest;
 
     private RetryTimer openRetry = RetryTimer.UNSENT;
-    private int pending;
-    private long pendingBytes;
+
     private boolean isTicking;
 
     /** Whether a command has completed since the last tick was scheduled. */
@@ -104,15 +109,16 @@ final class Submitter {
     Submitter(
             Route route,
             Lanes lanes,
-            EngineLimits limits,
+            PendingLimit pending,
+            SendWindow window,
             Duration timeout,
-            long boot,
-            MemoryBudget.Share memory) {
-        this.memory = memory;
+            long boot) {
         this.route = route;
         this.probe = new OutcomeProbe(route);
         this.lanes = lanes;
-        this.limits = limits;
+        this.pending = pending;
+        this.window = window;
+        this.backlog = new Backlog(timeout, lanes::nanoTime);
         this.timeout = timeout;
         this.sessionTimeoutMillis = Math.max(SESSION_TIMEOUT_MILLIS_MIN, 8 * timeout.toMillis());
         this.openRequest = boot;
@@ -127,8 +133,7 @@ final class Submitter {
                 submission.fail(error);
                 return submission.result();
             }
-            pending++;
-            pendingBytes += command.size();
+
             arrived.add(submission);
             next = arrangeFlush();
             scheduleTick();
@@ -155,7 +160,7 @@ final class Submitter {
             burstThread = Thread.currentThread();
             return null;
         }
-        if (pending <= BUSY_PENDING) {
+        if (pending.count() <= BUSY_PENDING) {
             return this::flush;
         }
         isFlushOnLane = true;
@@ -171,7 +176,7 @@ final class Submitter {
     }
 
     /** Starts the timeout of the commands that have arrived, and sends them. */
-    private void flush() {
+    void flush() {
         long now = lanes.nanoTime();
         long deadline = now + timeout.toNanos();
         Route.View view = route.view(now);
@@ -198,18 +203,20 @@ final class Submitter {
         if (refusal != null) {
             return refusal;
         }
-        if (pending >= limits.pendingProposalsMax()) {
-            return new ConsensusError.Overloaded(
-                    "the number of submitted commands", limits.pendingProposalsMax());
+        if (!backlog.admits(queue.size() + arrived.size())) {
+            return PendingLimit.overloaded(backlog);
         }
-        if (pendingBytes + command.size() > limits.pendingBytesMax()) {
-            return new ConsensusError.Overloaded(
-                    "the size of submitted commands", limits.pendingBytesMax());
+        ConsensusError full = pending.add(command.size());
+        if (full != null) {
+            backlog.onFull();
         }
-        return memory.tryAdd(command.size()) ? null : memory.overloaded();
+        return full;
     }
 
     private void sendQueued(Route.View view, List<Runnable> actions) {
+        if (session != null) {
+            sendRetries(session, view, actions);
+        }
         if (queue.isEmpty() || view.timestamp().isEmpty()) {
             return;
         }
@@ -228,9 +235,13 @@ final class Submitter {
         }
         RetryTimer retry = afterSending(RetryTimer.UNSENT, view);
         CallBatch batch = null;
-        while (!queue.isEmpty() && open.hasRoom()) {
+        window.refresh();
+        while (!queue.isEmpty()
+                && !queue.getFirst().isHeld()
+                && open.hasRoom()
+                && window.hasRoom(view.atNanos())) {
             Submission next = queue.removeFirst();
-            if (isOver(next, view)) {
+            if (next.isOver(view.atNanos())) {
                 timeOut(next, view, actions);
                 continue;
             }
@@ -238,6 +249,17 @@ final class Submitter {
             next.setRetry(retry);
             if (batch == null || !batch.tryAdd(sequence, next)) {
                 batch = send(new CallBatch(view, open, sequence, next), view, actions);
+            }
+        }
+    }
+
+    private void sendRetries(ClientSession open, Route.View view, List<Runnable> actions) {
+        CallBatch batch = null;
+        for (long sequence = open.nextRetry(view); sequence != 0; sequence = open.nextRetry(view)) {
+            Submission submission = Objects.requireNonNull(open.get(sequence));
+            submission.setRetry(afterSending(submission.retry(), view));
+            if (batch == null || !batch.tryAdd(sequence, submission)) {
+                batch = send(new CallBatch(view, open, sequence, submission), view, actions);
             }
         }
     }
@@ -250,7 +272,7 @@ final class Submitter {
                             view.timestamp().getAsLong(),
                             sessionTimeoutMillis + view.possibleJumpMillis());
             Run request = Run.of(NO_SESSION, openRequest, open.encode());
-            actions.add(() -> route.send(view.leader(), request, this::onOutcomes));
+            send(request, view, actions);
         }
     }
 
@@ -259,11 +281,23 @@ final class Submitter {
     }
 
     /**
-     * Adds an action that sends {@code batch}. The action runs after the submitter's lock is
-     * released, so commands can be added to the batch until then.
+     * Arranges to send {@code batch} behind all earlier ones. It can grow until the lock is
+     * released.
      */
     private CallBatch send(CallBatch batch, Route.View view, List<Runnable> actions) {
-        actions.add(() -> route.send(view.leader(), batch.encode(), this::onOutcomes));
+        sends.add(
+                () -> route.send(view.leader(), whenFilled(batch).encode(route), this::onOutcomes));
+        actions.add(sends::run);
+        return batch;
+    }
+
+    private void send(Run run, Route.View view, List<Runnable> actions) {
+        sends.add(() -> route.send(view.leader(), run, this::onOutcomes));
+        actions.add(sends::run);
+    }
+
+    /** The thread that sends a batch may be another than the one that holds the lock to fill it. */
+    private synchronized CallBatch whenFilled(CallBatch batch) {
         return batch;
     }
 
@@ -274,7 +308,11 @@ final class Submitter {
         synchronized (this) {
             ClientSession open = session;
             if (open != null && open.id() == outcomes.session()) {
+                long acknowledged = open.acknowledged();
                 onCallOutcomes(open, outcomes, view, actions);
+                if (open.acknowledged() > acknowledged) {
+                    probe.onProgress(view);
+                }
             } else if (open != null && outcomes.session() == OutcomeProbe.SESSION) {
                 probe.onOutcome(outcomes).ifPresent(sent -> retryLost(open, sent, view));
             } else if (open == null
@@ -290,9 +328,9 @@ final class Submitter {
     /** Schedules the commands that were late when a probe was sent, and that it has overtaken. */
     private static void retryLost(ClientSession open, long probedNanos, Route.View view) {
         open.forEach(
-                submission -> {
+                (submission, sequence) -> {
                     if (submission.retry().wasLate(view.leader(), probedNanos)) {
-                        submission.setRetry(submission.retry().refused(view.atNanos()));
+                        open.retry(sequence, view.atNanos());
                     }
                 });
     }
@@ -301,24 +339,23 @@ final class Submitter {
         if (outcome.kind() == Outcome.Kind.OPENED) {
             session =
                     new ClientSession(
-                            Long.parseLong(outcome.detail().toUtf8()), view.timestamp().orElse(0));
+                            Long.parseLong(outcome.detail().toUtf8()),
+                            view.timestamp().orElse(0),
+                            window);
             openRequest++;
             openRetry = RetryTimer.UNSENT;
             lastRefusal = "";
         } else {
-            openRetry = afterRefusal(openRetry, outcome, view);
+            lastRefusal = outcome.detail().toUtf8();
+            openRetry = openRetry.refused(view.atNanos());
         }
-    }
-
-    private RetryTimer afterRefusal(RetryTimer retry, Outcome outcome, Route.View view) {
-        lastRefusal = outcome.detail().toUtf8();
-        return retry.refused(view.atNanos());
     }
 
     private void onCallOutcomes(
             ClientSession open, Run outcomes, Route.View view, List<Runnable> actions) {
         @Nullable Submission[] finished = new Submission[outcomes.bodies().size()];
         actions.add(() -> complete(finished, outcomes.bodies()));
+        int pendingBefore = pending.count();
         for (int i = 0; i < finished.length; i++) {
             long sequence = outcomes.first() + i;
             Submission submission = open.get(sequence);
@@ -327,8 +364,11 @@ final class Submitter {
             }
             Outcome outcome = Outcome.decode(outcomes.bodies().get(i));
             switch (outcome.kind()) {
-                case RETRY, OPENED ->
-                        submission.setRetry(afterRefusal(submission.retry(), outcome, view));
+                case RETRY, OPENED -> {
+                    lastRefusal = outcome.detail().toUtf8();
+                    open.retry(sequence, view.atNanos());
+                }
+                case OUT_OF_ORDER -> open.retryUpTo(sequence, view.atNanos());
                 case SESSION_EXPIRED -> {
                     endSession(
                             "this replica's session has expired, since the group's time jumped",
@@ -336,7 +376,7 @@ final class Submitter {
                     return;
                 }
                 case APPLIED, KEY_REUSED, TOO_MANY_KEYS -> {
-                    open.remove(sequence);
+                    open.finish(sequence, outcome.detail().size(), view.atNanos());
                     open.confirm(view.timestamp().orElse(0));
                     lastRefusal = "";
                     hasProgressed = true;
@@ -344,6 +384,21 @@ final class Submitter {
                     release(submission, actions);
                 }
             }
+        }
+        if (pending.count() < pendingBefore) {
+            refuseExcess(pendingBefore - pending.count(), view.atNanos(), actions);
+        }
+    }
+
+    private void refuseExcess(int succeeded, long now, List<Runnable> actions) {
+        long waited =
+                queue.isEmpty() ? 0 : now + timeout.toNanos() - queue.getFirst().deadlineNanos();
+        for (int left = backlog.onSucceeded(succeeded, queue.size(), waited, now);
+                left > 0;
+                left--) {
+            Submission unsent = queue.removeLast();
+            ConsensusError overloaded = PendingLimit.overloaded(backlog);
+            complete(unsent, () -> unsent.fail(overloaded), actions);
         }
     }
 
@@ -366,15 +421,8 @@ final class Submitter {
      * that completes the command's future.
      */
     private void release(Submission submission, List<Runnable> actions) {
-        pending--;
-        memory.remove(submission.command().size());
-        pendingBytes -= submission.command().size();
-        Invariant.check(
-                pending >= 0 && pendingBytes >= 0,
-                "a command is completed twice: %d commands with %d bytes are pending",
-                pending,
-                pendingBytes);
-        if (pending == 0 && refusal != null) {
+        pending.remove(submission.command().size());
+        if (pending.count() == 0 && refusal != null) {
             actions.add(() -> drained.complete(null));
         }
     }
@@ -388,13 +436,16 @@ final class Submitter {
                     new ConsensusError.LeadershipLost(
                             reason + "; the command may have taken effect");
             session.forEach(
-                    submission -> complete(submission, () -> submission.fail(unknown), actions));
+                    (submission, sequence) -> {
+                        window.onFailed(submission.command().size());
+                        complete(submission, () -> submission.fail(unknown), actions);
+                    });
             session = null;
         }
     }
 
     private void scheduleTick() {
-        if (!isTicking && pending > 0) {
+        if (!isTicking && pending.count() > 0) {
             isTicking = true;
             lanes.loopAfter(hasProgressed ? BUSY_TICK_NANOS : TICK_NANOS, this::tick);
             hasProgressed = false;
@@ -407,11 +458,11 @@ final class Submitter {
         view.failure().ifPresent(this::fail);
         List<Runnable> actions = new ArrayList<>();
         synchronized (this) {
-            while (!queue.isEmpty() && isOver(queue.getFirst(), view)) {
+            while (!queue.isEmpty() && queue.getFirst().isOver(view.atNanos())) {
                 timeOut(queue.removeFirst(), view, actions);
             }
             if (session != null) {
-                retryInFlight(session, view, actions);
+                checkInFlight(session, view, actions);
             }
             sendQueued(view, actions);
             isTicking = false;
@@ -423,40 +474,25 @@ final class Submitter {
         Burst.run(() -> actions.forEach(Runnable::run));
     }
 
-    private void retryInFlight(ClientSession open, Route.View view, List<Runnable> actions) {
-        CallBatch batch = null;
+    /** Ends the commands that nobody waits for, and asks after those that are late. */
+    private void checkInFlight(ClientSession open, Route.View view, List<Runnable> actions) {
         RetryTimer late = null;
         for (long sequence = open.acknowledged() + 1; sequence <= open.last(); sequence++) {
             Submission submission = open.get(sequence);
             if (submission == null) {
                 continue;
             }
-            if (isOver(submission, view)) {
+            if (submission.isOver(view.atNanos())) {
                 open.remove(sequence);
                 timeOut(submission, view, actions);
-            } else if (submission.retry().isDue(view.leader(), view.atNanos())) {
-                submission.setRetry(afterSending(submission.retry(), view));
-                if (batch == null || !batch.tryAdd(sequence, submission)) {
-                    batch = send(new CallBatch(view, open, sequence, submission), view, actions);
-                }
             } else if (late == null && submission.retry().wasLate(view.leader(), view.atNanos())) {
                 late = submission.retry();
             }
         }
         if (late != null) {
-            probe.next(late, view)
-                    .ifPresent(
-                            run ->
-                                    actions.add(
-                                            () ->
-                                                    route.send(
-                                                            view.leader(), run, this::onOutcomes)));
+            probe.next(late, view).ifPresent(run -> send(run, view, actions));
         }
-    }
-
-    /** Whether no caller waits for a command any more, so that it must not be sent from now on. */
-    private static boolean isOver(Submission submission, Route.View view) {
-        return submission.isAbandoned() || submission.isLate(view.atNanos());
+        open.takeAcknowledgement().ifPresent(run -> send(run, view, actions));
     }
 
     private void timeOut(Submission submission, Route.View view, List<Runnable> actions) {
@@ -472,7 +508,7 @@ final class Submitter {
         if (refusal == null) {
             refusal = new ConsensusError.Closed();
         }
-        return pending == 0 ? CompletableFuture.allOf() : drained;
+        return pending.count() == 0 ? CompletableFuture.allOf() : drained;
     }
 
     /** Fails the pending commands and all later ones. */

@@ -99,7 +99,10 @@ final class Versioning implements ReplicatedContext.Listener {
         return commandBytesMax;
     }
 
-    /** Passes a command to the submitter, once all members have the version that it requires. */
+    /**
+     * Passes a command to the submitter, which sends it once all members have the version that it
+     * requires.
+     */
     CompletionStage<Bytes> submit(
             SessionCommand.@Nullable Key key, Bytes command, Submitter submitter) {
         Submission submission;
@@ -111,14 +114,16 @@ final class Versioning implements ReplicatedContext.Listener {
         if (check.isInUse(submission.requiredVersion())) {
             return submitter.submit(submission);
         }
+        submission.setHeld(true);
+        submitter.submit(submission);
         check.await(submission.requiredVersion())
                 .whenComplete(
                         (allowed, failure) -> {
-                            if (failure == null) {
-                                submitter.submit(submission);
-                            } else {
+                            if (failure != null) {
                                 submission.result().completeExceptionally(Waits.failureOf(failure));
                             }
+                            submission.setHeld(false);
+                            submitter.flush();
                         });
         return submission.result();
     }

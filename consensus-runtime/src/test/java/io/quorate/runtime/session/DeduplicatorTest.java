@@ -8,6 +8,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.session.Outcome.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -118,7 +119,8 @@ class DeduplicatorTest {
 
     private Outcome call(long time, long sequence, SessionCommand.Key key, Bytes command) {
         return apply(
-                new SessionCommand.Call(time, 1, sequence, sequence - 1, key, command).encode());
+                new SessionCommand.Call(time, 1, sequence, sequence - 1, key, command, false)
+                        .encode());
     }
 
     private byte[] snapshot() throws IOException {
@@ -135,6 +137,41 @@ class DeduplicatorTest {
 
         machine.restore(9, new ByteArrayInputStream(new byte[] {7}));
         assertThat(state.count).isEqualTo(7);
+    }
+
+    private Kind ordered(long sequence, long acknowledged) {
+        return apply(
+                        new SessionCommand.Call(1_000, 1, sequence, acknowledged, null, PAY, true)
+                                .encode())
+                .kind();
+    }
+
+    @Test
+    void anOrderedCallWaitsForItsPredecessorOrExcludesIt() {
+        open();
+
+        assertThat(ordered(2, 0)).isEqualTo(Kind.OUT_OF_ORDER);
+        assertThat(ordered(1, 0)).isEqualTo(Kind.APPLIED);
+        assertThat(ordered(2, 0)).isEqualTo(Kind.APPLIED);
+        assertThat(ordered(4, 3)).isEqualTo(Kind.APPLIED);
+        assertThat(ordered(3, 2)).isEqualTo(Kind.RETRY);
+        assertThat(state.count).isEqualTo(3);
+    }
+
+    @Test
+    void anIdleSessionLetsTheGroupForgetLargeResults() {
+        DurableCount durable = new DurableCount();
+        use(durable);
+        open();
+        call(1_000, 1, null, PAY);
+        ClientSession session = new ClientSession(1, 1_000, new SendWindow(null));
+        session.finish(session.add(new Submission(null, PAY, 0)), 1 << 20, 0);
+        assertThat(durable.rows).containsKey(SessionRows.outcomeKey(1, 1));
+
+        apply(session.takeAcknowledgement().orElseThrow().bodies().get(0));
+
+        assertThat(durable.rows).doesNotContainKey(SessionRows.outcomeKey(1, 1));
+        assertThat(state.count).isEqualTo(1);
     }
 
     @Test
@@ -162,7 +199,8 @@ class DeduplicatorTest {
                                         new Decision(
                                                 1 + i,
                                                 1,
-                                                new SessionCommand.Call(1_000, 1, i, 0, null, PAY)
+                                                new SessionCommand.Call(
+                                                                1_000, 1, i, 0, null, PAY, false)
                                                         .encode()))
                         .toList());
 
@@ -254,7 +292,7 @@ class DeduplicatorTest {
 
         assertThat(new SessionCommand.Open(1_000, 1).encode().toHex())
                 .isEqualTo(mark + "01" + time + one);
-        assertThat(new SessionCommand.Call(1_000, 1, 1, 0, KEY, PAY).encode().toHex())
+        assertThat(new SessionCommand.Call(1_000, 1, 1, 0, KEY, PAY, false).encode().toHex())
                 .isEqualTo(
                         mark
                                 + "03"

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class IdempotencyKeysTest {
@@ -75,7 +76,7 @@ class IdempotencyKeysTest {
         SessionCommand.Key key = new SessionCommand.Key(1, 3_000_000, Bytes.utf8("k"));
         keys.executeOnce(key, Bytes.EMPTY, 1, () -> Bytes.EMPTY);
         assertThat(keys.countMax(SubmitLimits.DEFAULT, Long.MAX_VALUE, false)).isEqualTo(3_000_000);
-        assertThat(keys.countMax(SubmitLimits.DEFAULT, 0, false)).isEqualTo(1_000_000);
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, 0, false)).isZero();
     }
 
     @Test
@@ -117,13 +118,26 @@ class IdempotencyKeysTest {
     }
 
     @Test
-    void besideAnOlderBuildOnlyAChosenLimitExceedsAMillion() {
-        Announcements heard = new Announcements(NodeId.of(1), 0, () -> Long.MAX_VALUE, () -> 0);
-        heard.read(NodeId.of(2), ByteBuffer.allocate(0));
+    void noLimitExceedsTheHeap() {
+        keys.load(new UsedKey(Bytes.wrap(new byte[36]), 1, 0, Bytes.wrap(new byte[1_906])).pack());
         SubmitLimits chosen = SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 3_000_000);
 
-        assertThat(keys.countMax(SubmitLimits.DEFAULT, heard.keyBytesMin(), true))
-                .isEqualTo(1_000_000);
-        assertThat(keys.countMax(chosen, heard.keyBytesMin(), true)).isEqualTo(3_000_000);
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, 32_000_000, true)).isEqualTo(16_000);
+        assertThat(keys.countMax(chosen, 32_000_000, true)).isEqualTo(32_000);
+        assertThat(keys.countMax(chosen, Long.MAX_VALUE, true)).isEqualTo(3_000_000);
+    }
+
+    @Test
+    void aGroupThatIsFullSaysSoAndLeavesRoomForAnother() {
+        KeyHeap busy = new KeyHeap(false);
+        AtomicInteger reports = new AtomicInteger();
+        busy.whenExceeded(reports::incrementAndGet);
+
+        busy.set(busy.spareBytes() + 1);
+        long left = keys.heap().spareBytes();
+        busy.set(0);
+
+        assertThat(reports).hasValue(1);
+        assertThat(left).isEqualTo(Runtime.getRuntime().maxMemory() / 1_024);
     }
 }

@@ -69,7 +69,8 @@ final class RandomLog {
                                 sequence,
                                 acknowledged,
                                 key,
-                                Bytes.utf8("c" + sequence))
+                                Bytes.utf8("c" + sequence),
+                                (session + time) % 3 == 0)
                         .encode());
     }
 

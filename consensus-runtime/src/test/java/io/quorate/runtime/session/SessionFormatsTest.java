@@ -49,7 +49,8 @@ class SessionFormatsTest {
                             acknowledged + distance,
                             acknowledged,
                             key,
-                            body());
+                            body(),
+                            random.nextBoolean());
             Bytes encoded = call.encode();
 
             assertThat(SessionCommand.isMarked(encoded)).isTrue();

@@ -19,6 +19,7 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.Shortage;
 import io.quorate.kv.protocol.SharedTask;
+import io.quorate.runtime.support.ApplyCost;
 import io.quorate.server.thread.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * machine must be durable by itself. One thread applies, and each batch takes all proposals that
  * arrived during the previous one.
  */
-public final class StandaloneEngine implements ConsensusEngine {
+public final class StandaloneEngine implements ConsensusEngine, ApplyCost.Source {
     private static final Logger LOG = LoggerFactory.getLogger(StandaloneEngine.class);
 
     private static final int PENDING_MAX = 16_384;
@@ -54,6 +55,7 @@ public final class StandaloneEngine implements ConsensusEngine {
     private final BlockingQueue<Proposal> pending = new LinkedBlockingQueue<>(PENDING_MAX);
     private final ExecutorService thread;
     private final SharedTask drain;
+    private final ApplyCost cost = new ApplyCost();
     private final List<EngineListener> listeners = new CopyOnWriteArrayList<>();
     private volatile long applied;
     private volatile Optional<ConsensusError> failure = Optional.empty();
@@ -104,6 +106,11 @@ public final class StandaloneEngine implements ConsensusEngine {
         return proposal.result();
     }
 
+    @Override
+    public Optional<ApplyCost> applyCost() {
+        return Optional.of(cost);
+    }
+
     private static void refuse(Proposal proposal, ConsensusError error) {
         proposal.result().complete(new ProposalResult.Refused(error));
     }
@@ -128,7 +135,9 @@ public final class StandaloneEngine implements ConsensusEngine {
             for (Proposal proposal : batch) {
                 decisions.add(new Decision(++position, 0, proposal.command()));
             }
+            long began = System.nanoTime();
             results = machine.apply(decisions);
+            cost.onBatch(decisions.size(), System.nanoTime() - began);
             applied = position;
         } catch (RuntimeException | Error e) {
             fail(batch, e);

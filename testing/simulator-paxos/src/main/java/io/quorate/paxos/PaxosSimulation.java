@@ -3,7 +3,9 @@ package io.quorate.paxos;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.Settings;
 import io.quorate.paxos.core.PaxosConfig;
+import io.quorate.paxos.core.PaxosCore;
 import io.quorate.paxos.core.PaxosInvariant;
 import io.quorate.paxos.core.PaxosLogFormat;
 import io.quorate.paxos.core.PaxosMessage;
@@ -21,7 +23,7 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /** Paxos nodes in simulated worlds, with small limits so that much happens in little time. */
-final class PaxosSimulation {
+public final class PaxosSimulation {
 
     /** The quorum system of a world. With too few voters for it, majorities are used. */
     enum Kind {
@@ -178,5 +180,15 @@ final class PaxosSimulation {
         weights.append(voters.get(0)).append('=').append(weightOfFirst);
         voters.subList(1, voters.size()).forEach(id -> weights.append(",").append(id).append("=1"));
         return weights.toString();
+    }
+
+    /** A simulation of the engine with its default settings. */
+    public static Simulation<PaxosMessage> withDefaults(SimOptions options) {
+        Settings settings = Settings.defaults(new PaxosEngineProvider());
+        PaxosConfig config = PaxosSettings.config(settings, 8 << 20);
+        return Simulation.of(
+                options.withTick(PaxosSettings.tick(settings)),
+                context -> new PaxosCore(context, config),
+                new PaxosCodec());
     }
 }

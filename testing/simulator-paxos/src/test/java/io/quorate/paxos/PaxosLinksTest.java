@@ -3,8 +3,6 @@ package io.quorate.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.quorate.api.Settings;
-import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.PaxosCore;
 import io.quorate.paxos.core.PaxosMessage;
 import io.quorate.testing.mutant.KnownSeeds;
@@ -167,11 +165,6 @@ class PaxosLinksTest {
                                 Set.of(Fault.LOSS, Fault.PARTITION, Fault.CRASH, Fault.POWER_LOSS))
                         .withTurmoil(Duration.ofSeconds(2))
                         .withSegmentBytes(1 << 20);
-        Settings settings = Settings.defaults(new PaxosEngineProvider());
-        PaxosConfig config = PaxosSettings.config(settings, 8 << 20);
-        return Simulation.of(
-                options.withTick(PaxosSettings.tick(settings)),
-                context -> new PaxosCore(context, config),
-                new PaxosCodec());
+        return PaxosSimulation.withDefaults(options);
     }
 }

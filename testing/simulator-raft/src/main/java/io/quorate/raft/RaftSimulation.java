@@ -1,6 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.api.NodeId;
+import io.quorate.api.Settings;
 import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;
 import io.quorate.raft.core.RaftInvariant;
@@ -12,7 +13,7 @@ import io.quorate.testkit.sim.Simulation;
 import java.util.function.Function;
 
 /** Raft nodes in simulated worlds, with small limits so that much happens in little time. */
-final class RaftSimulation {
+public final class RaftSimulation {
 
     /**
      * The share of a lease that is safe to use if one clock is 20 % too fast and another 20 % too
@@ -90,5 +91,12 @@ final class RaftSimulation {
                                 : config;
         return of(operated ? options.withOperator() : options, configs)
                 .repairing(new RaftLogFormat());
+    }
+
+    /** A simulation of the engine with its default settings. */
+    public static Simulation<RaftMessage> withDefaults(SimOptions options) {
+        RaftConfig config =
+                RaftSettings.config(Settings.defaults(new RaftEngineProvider()), 8 << 20);
+        return of(options, config);
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.quorate.api.Settings;
-import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftMessage;
 import io.quorate.testing.mutant.KnownSeeds;
 import io.quorate.testing.mutant.MutantClassLoader;
@@ -165,8 +163,6 @@ class RaftLinksTest {
                                 Set.of(Fault.LOSS, Fault.PARTITION, Fault.CRASH, Fault.POWER_LOSS))
                         .withTurmoil(Duration.ofSeconds(2))
                         .withSegmentBytes(1 << 20);
-        RaftConfig config =
-                RaftSettings.config(Settings.defaults(new RaftEngineProvider()), 8 << 20);
-        return RaftSimulation.of(options, config);
+        return RaftSimulation.withDefaults(options);
     }
 }

@@ -104,6 +104,11 @@ class SubmitSimulationTest {
                                 "")
                         .soakOnly(),
                 new PlantedMistake(
+                        "a command overtakes one that was lost",
+                        "Deduplicator",
+                        "call.isOrdered() && !isNext(call, session)",
+                        "false"),
+                new PlantedMistake(
                         "a key is forgotten at once",
                         "IdempotencyKeys",
                         "nowMillis + key.lifetimeMillis()",

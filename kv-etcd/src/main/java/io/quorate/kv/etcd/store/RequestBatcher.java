@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.store;
 
 import io.quorate.api.Burst;
 import io.quorate.api.Bytes;
+import io.quorate.api.support.Backlog;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.program.Reply;
 import io.quorate.kv.etcd.program.Request;
@@ -33,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * the writes of a key keep their order. Any thread may submit; results complete on the loop.
  *
  * <p>A request counts against the node's memory budget for clients until its result is complete,
- * since it stays in the queue even if its client gives up. It is dropped when its turn comes.
+ * since it stays in the queue even if its client gives up. It is dropped when its turn comes. If
+ * requests keep arriving faster than they are served, the {@link Backlog} refuses the excess.
  */
 final class RequestBatcher {
 
@@ -56,6 +58,11 @@ final class RequestBatcher {
         final Sender sender;
         final CompletableFuture<Result> result = new CompletableFuture<>();
         boolean goesAlone;
+
+        /** Whether an overload may refuse it: it is a client's, and was never sent. */
+        boolean isRefusable;
+
+        long queuedNanos;
 
         Job(Request request, Sender sender) {
             this.request = request.encode();
@@ -128,6 +135,7 @@ final class RequestBatcher {
     private final Destination destination;
     private final int bytesMax;
     private final BatchPacer pacer;
+    private final Backlog backlog;
     private final BufferLimit.Share memory;
     private final Queue<Job> arrivals = new ConcurrentLinkedQueue<>();
 
@@ -162,6 +170,7 @@ final class RequestBatcher {
         this.loop = loop;
         this.destination = destination;
         this.bytesMax = bytesMax;
+        this.backlog = new Backlog(ProgramCalls.TIMEOUT, loop::nanoTime);
         this.pacer = new BatchPacer(loop, this::send, mayOverlap);
         // The eviction callback does nothing: a queued request never waits for its client, so no
         // client can stall this memory.
@@ -176,6 +185,7 @@ final class RequestBatcher {
     /** Like {@link #offer(Request)}, for a write that is dropped if its client gives up in time. */
     CompletableFuture<Result> offer(Request request, Sender sender) {
         Job job = new Job(request, sender);
+        job.isRefusable = true;
         return memory.tryAdd(job.heapBytes())
                 ? enqueue(job)
                 : CompletableFuture.failedFuture(EtcdException.tooManyRequests());
@@ -219,8 +229,14 @@ final class RequestBatcher {
     }
 
     private void takeArrivals() {
+        long now = loop.nanoTime();
         for (Job job = arrivals.poll(); job != null; job = arrivals.poll()) {
-            waiting.add(job);
+            job.queuedNanos = now;
+            if (!job.isRefusable || backlog.admits(waiting.size())) {
+                waiting.add(job);
+            } else {
+                job.fail(EtcdException.tooManyRequests());
+            }
         }
     }
 
@@ -255,6 +271,7 @@ final class RequestBatcher {
                             || bytes > bytesMax)) {
                 break;
             }
+            waiting.getFirst().isRefusable = false;
             batch.add(waiting.removeFirst());
         }
         return batch;
@@ -282,7 +299,27 @@ final class RequestBatcher {
             List<Result> results = reply.results();
             sendAgain(batch.subList(results.size(), batch.size()));
             Burst.run(() -> complete(batch, results));
+            if (!results.isEmpty()) {
+                refuseExcess(results.size());
+            }
         }
+    }
+
+    private void refuseExcess(int succeeded) {
+        long now = loop.nanoTime();
+        long waited = waiting.isEmpty() ? 0 : now - waiting.getFirst().queuedNanos;
+        Deque<Job> kept = new ArrayDeque<>(0);
+        for (int left = backlog.onSucceeded(succeeded, waiting.size(), waited, now);
+                left > 0;
+                left--) {
+            Job newest = waiting.removeLast();
+            if (newest.isRefusable) {
+                newest.fail(EtcdException.tooManyRequests());
+            } else {
+                kept.addFirst(newest);
+            }
+        }
+        waiting.addAll(kept);
     }
 
     private static void complete(List<Job> batch, List<Result> results) {

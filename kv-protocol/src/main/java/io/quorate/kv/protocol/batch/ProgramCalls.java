@@ -2,6 +2,7 @@ package io.quorate.kv.protocol.batch;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.api.support.RateWindow;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgramCalls {
 
+    /** Internal. How long a call is retried. */
+    public static final Duration TIMEOUT = HedgedCall.TIMEOUT;
+
     private static final Duration SESSION_TIMEOUT = Duration.ofMinutes(10);
 
     /**
@@ -41,6 +45,7 @@ public final class ProgramCalls {
     private static final Duration SETTLING_TIMEOUT = Duration.ofMinutes(4);
 
     private static final long NO_SESSION = 0;
+    private static final int WINDOW_BYTES_MIN = 128 << 10;
 
     private final KvService service;
     private final CallLoop loop;
@@ -52,7 +57,7 @@ public final class ProgramCalls {
     /** The IDs of the sessions whose last write may still take effect. */
     private final Set<Long> unfenced = new TreeSet<>();
 
-    private final WriteWindow window = new WriteWindow();
+    private final RateWindow window = new RateWindow(Duration.ofSeconds(2));
 
     private volatile boolean isFailing;
 
@@ -103,7 +108,7 @@ public final class ProgramCalls {
 
     /** Internal. As {@link #mayOverlap}, for a write, which also needs room on the link. */
     public boolean mayOverlapWrites() {
-        return mayOverlap() && window.hasRoom(loop.nanoTime());
+        return mayOverlap() && window.hasRoom(WINDOW_BYTES_MIN, loop.nanoTime());
     }
 
     private <Q extends Message, A extends Message> CompletionStage<A> attempt(
@@ -177,7 +182,11 @@ public final class ProgramCalls {
         return fence().thenCompose(done -> write(write))
                 .whenComplete(
                         (reply, failure) -> {
-                            window.onEnded(bytes, failure == null, loop.nanoTime());
+                            if (failure == null) {
+                                window.onSucceeded(bytes, loop.nanoTime());
+                            } else {
+                                window.onFailed(bytes);
+                            }
                             if (failure != null
                                     && KvFailure.of(failure).detail().getOutcomeUnknown()
                                     && session.id != NO_SESSION) {

@@ -32,9 +32,9 @@ public final class SessionParsers {
                 List.of(
                         new SessionCommand.Blank(),
                         new SessionCommand.Open(5, 1000),
-                        new SessionCommand.Call(5, 1, 2, 1, null, VALUE),
+                        new SessionCommand.Call(5, 1, 2, 1, null, VALUE, false),
                         new SessionCommand.Call(
-                                5, 1, 3, 1, new SessionCommand.Key(1000, 9, KEY), VALUE)));
+                                5, 1, 3, 1, new SessionCommand.Key(1000, 9, KEY), VALUE, true)));
     }
 
     public static Parser contextCommands() {

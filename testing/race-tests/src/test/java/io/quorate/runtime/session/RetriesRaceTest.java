@@ -30,8 +30,8 @@ class RetriesRaceTest {
     @RaceTest(
             @Planted(
                     in = ReadRetries.class,
-                    right = "synchronized boolean handOff",
-                    wrong = "boolean handOff"))
+                    right = "synchronized boolean postpone",
+                    wrong = "boolean postpone"))
     void everyReadIsRetriedUntilItIsServed() {
         explore(
                 60,
@@ -40,11 +40,8 @@ class RetriesRaceTest {
                     concurrently(
                             reads::start,
                             reads.engine.requests::runAll,
-                            reads.lanes.timers::runAll,
-                            reads.lanes.apply::runAll);
-                    while (reads.engine.requests.runNext()
-                            || reads.lanes.timers.runNext()
-                            || reads.lanes.apply.runNext()) {}
+                            reads.lanes.timers::runAll);
+                    while (reads.engine.requests.runNext() || reads.lanes.timers.runNext()) {}
                     reads.checkEnded();
                 });
     }
@@ -132,7 +129,7 @@ class RetriesRaceTest {
     private static final class Reads {
         final QueuedLanes lanes = new QueuedLanes();
         final QueuedEngine engine = new QueuedEngine(new Echo());
-        final ReadRetries retries = new ReadRetries(engine, lanes, Duration.ofSeconds(1), 10, true);
+        final ReadRetries retries = new ReadRetries(engine, lanes, Duration.ofSeconds(1), 10);
         final List<CompletionStage<ReadResult>> results = new ArrayList<>();
 
         Reads() {

@@ -108,7 +108,7 @@ class VersioningRaceTest {
                     wrong = "private synchronized void postpone(Wait<?> wait) {"))
     void aCommandWhoseCheckMeetsTheCloseEnds() {
         explore(
-                40,
+                100,
                 () -> {
                     World world = new World();
                     world.propose(VersionedClock.NEW_COMMAND);
@@ -133,7 +133,7 @@ class VersioningRaceTest {
                         engine,
                         new ReplicatedContext(state, new SessionRows(false), () -> 0),
                         null,
-                        new ReadRetries(engine, lanes, TIMEOUT, 10, false),
+                        new ReadRetries(engine, lanes, TIMEOUT, 10),
                         waits,
                         TIMEOUT,
                         lanes::nanoTime);

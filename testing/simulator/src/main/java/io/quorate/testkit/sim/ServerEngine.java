@@ -11,7 +11,9 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
+import io.quorate.runtime.support.ApplyCost;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -20,7 +22,12 @@ import java.util.concurrent.CompletionStage;
  * simulated clients do, so the oracle checks them too.
  */
 record ServerEngine(ConsensusEngine engine, SimWorkload workload, ApplicationCheck application)
-        implements ConsensusEngine {
+        implements ConsensusEngine, ApplyCost.Source {
+
+    @Override
+    public Optional<ApplyCost> applyCost() {
+        return ApplyCost.of(engine);
+    }
 
     @Override
     public CompletionStage<ProposalResult> propose(Bytes command) {

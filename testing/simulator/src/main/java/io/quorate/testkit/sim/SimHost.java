@@ -12,6 +12,7 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.host.LaneSource;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.storage.Disk;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -186,6 +187,11 @@ public final class SimHost {
     /** Adds a line to the world's trace. */
     public void log(String text) {
         process.node().log(text);
+    }
+
+    /** Sets how long each node of the world takes to apply a command. It is 0 at first. */
+    public void setApplyCost(Duration perCommand) {
+        cluster.world().commandNanos = perCommand.toNanos();
     }
 
     /** Whether the process has crashed or stopped. */

@@ -52,6 +52,11 @@ final class SimLanes implements Lanes {
     }
 
     @Override
+    public void applyBatch(int commands, Runnable task) {
+        apply.submit(task, commands * world.commandNanos + process.computer().hangNanos());
+    }
+
+    @Override
     public void storage(Runnable task) {
         storage.submit(task);
     }

@@ -27,7 +27,7 @@ final class SimProcess extends ComputerProcess {
 
     /** Ordered links may be long and thin, and their checks write large commands. */
     private static final EngineLimits LINK_LIMITS =
-            new EngineLimits(LinkCheck.LARGE_BYTES, 256, 8 << 20, 256, Duration.ofSeconds(10));
+            new EngineLimits(LinkCheck.LARGE_BYTES, 16_384, 8 << 20, 256, Duration.ofSeconds(10));
 
     private final SimCluster cluster;
     private final RepairExtension repairs;

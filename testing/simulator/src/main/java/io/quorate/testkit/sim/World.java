@@ -25,6 +25,9 @@ final class World {
     /** The ordered links of this world; null if it has the hostile network. */
     @Nullable SimLinks links;
 
+    /** How long a state machine takes for one command. */
+    long commandNanos;
+
     World(SimOptions options, long seed, int traceLines) {
         this(options, seed, traceLines, null);
     }

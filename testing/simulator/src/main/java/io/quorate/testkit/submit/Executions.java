@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,10 @@ final class Executions {
     private final Map<Step, StateFields> states = new HashMap<>();
     private final Map<Integer, Execution> byRequest = new HashMap<>();
     private final Set<Integer> refused = new HashSet<>();
+
+    /** For each request that must keep its order, the highest applied request of its client. */
+    private final Map<Integer, AtomicInteger> ordered = new HashMap<>();
+
     private Duration longestTimer = Duration.ZERO;
 
     Executions(Commands commands, Consumer<String> violations) {
@@ -112,6 +117,26 @@ final class Executions {
                                 + execution.position());
             }
             checkNotRefused(request);
+            checkOrder(request);
+        }
+    }
+
+    /**
+     * Requires a request to be applied before the later ones with the same {@code highest}, or
+     * never.
+     */
+    void requireOrder(int request, AtomicInteger highest) {
+        ordered.put(request, highest);
+    }
+
+    private void checkOrder(int request) {
+        AtomicInteger highest = ordered.get(request);
+        if (highest != null && highest.accumulateAndGet(request, Math::max) > request) {
+            violations.accept(
+                    "request "
+                            + request
+                            + " is applied after its client's later request "
+                            + highest);
         }
     }
 

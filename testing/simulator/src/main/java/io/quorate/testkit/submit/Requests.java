@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of the clients in one simulation run, and the checks of their outcomes. */
@@ -57,6 +58,13 @@ final class Requests {
 
     int results() {
         return results;
+    }
+
+    /** A request with a key has no order, since other clients repeat it. */
+    void requireOrder(Request request, AtomicInteger highestOfClient) {
+        if (request.key == null) {
+            executions.requireOrder(request.number, highestOfClient);
+        }
     }
 
     void onResult(Request request, Bytes result) {

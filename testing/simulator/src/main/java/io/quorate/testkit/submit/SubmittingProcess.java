@@ -13,6 +13,7 @@ import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ final class SubmittingProcess implements SimServer.Instance {
     private final ReplicaSessions sessions;
     private final Requests requests;
     private final SimRandom random;
+    private final AtomicInteger highestApplied = new AtomicInteger();
     private @Nullable ConsensusEngine engine;
     private int pending;
     private boolean isSatisfied;
@@ -80,6 +82,9 @@ final class SubmittingProcess implements SimServer.Instance {
 
     private void submit() {
         Requests.Request request = requests.next(random);
+        if (sessions.keepsOrder()) {
+            requests.requireOrder(request, highestApplied);
+        }
         boolean isLast = host.haveFaultsStopped();
         pending++;
         sessions.submit(request.key(), request.command())

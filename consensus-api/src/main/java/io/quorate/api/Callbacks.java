@@ -1,0 +1,56 @@
+package io.quorate.api;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Where a replica runs its application's queries and callbacks. Internal. */
+public interface Callbacks {
+
+    /** Runs them on whichever thread completes a call. */
+    Callbacks IN_PLACE = () -> (task, bytes) -> task.run();
+
+    /** Runs what follows one call. */
+    interface Target {
+
+        /**
+         * @param bytes the size of the result that waits with the task
+         */
+        void run(Runnable task, int bytes);
+
+        /**
+         * Returns a stage that completes here, as {@code source} does. A caller who completes that
+         * stage first, and so gives up, cancels the source.
+         */
+        default <T> CompletionStage<T> deliver(CompletionStage<T> source) {
+            CompletableFuture<T> inner = source.toCompletableFuture();
+            if (inner.isDone()) {
+                return inner;
+            }
+            CompletableFuture<T> outer = new CompletableFuture<>();
+            inner.whenComplete(
+                    (value, failure) ->
+                            run(
+                                    failure == null
+                                            ? () -> outer.complete(value)
+                                            : () -> outer.completeExceptionally(failure),
+                                    sizeOf(value)));
+            outer.whenComplete((value, failure) -> inner.cancel(false));
+            return outer;
+        }
+
+        private static int sizeOf(@Nullable Object value) {
+            Object result =
+                    value instanceof ProposalResult.Decided decided ? decided.result() : value;
+            return result instanceof Bytes bytes ? bytes.size() : 0;
+        }
+    }
+
+    /** The target for a call that the current thread makes now. */
+    Target forCall();
+
+    /** Why a new call must be refused: earlier callbacks do not keep up. Null if it need not. */
+    default @Nullable ConsensusError refusal() {
+        return null;
+    }
+}

@@ -1,0 +1,124 @@
+package io.quorate.api.support;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides when a queue of unsent calls is overloaded, and how many it may then hold. Internal, and
+ * not thread-safe.
+ *
+ * <p>A long queue is no overload: a burst drains, and callers who wait for their answers keep it at
+ * one length. It is overloaded once its calls wait long <em>and</em> it keeps growing, or once they
+ * are about to time out. It is judged only when calls succeed, so an outage is no overload either.
+ *
+ * <p>An overloaded queue holds just enough to keep its server busy, until it has refused nothing
+ * for a while.
+ */
+public final class Backlog {
+
+    /** A little more than the second of work that a burst may bring. */
+    private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_250);
+
+    private static final double TIMEOUT_SHARE_MAX = 0.85;
+
+    /** Growth lasts once it has taken this many steps, each of a least size and duration. */
+    private static final int GROWTH_STEPS = 4;
+
+    private static final double STEP_SECONDS_OF_WORK = 0.3;
+    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+    private static final long CALM_NANOS = TimeUnit.MILLISECONDS.toNanos(1_800);
+    private static final double OVERLOADED_SECONDS_OF_WORK = 0.2;
+    private static final int OVERLOADED_LENGTH_MIN = 2;
+
+    private final LongSupplier nanoTime;
+    private final long waitNanosMax;
+    private final RecentSum perSecond = new RecentSum(Duration.ofSeconds(1));
+
+    private int steps;
+    private long steppedNanos;
+    private int steppedLength;
+    private boolean wasFull;
+
+    private boolean isOverloaded;
+    private int lengthMax;
+    private long refusedNanos;
+
+    /**
+     * @param timeout that of the calls, from their arrival
+     */
+    public Backlog(Duration timeout, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.waitNanosMax = (long) (TIMEOUT_SHARE_MAX * timeout.toNanos());
+        this.steppedNanos = nanoTime.getAsLong();
+    }
+
+    /** Whether a new call may join a queue of this length. */
+    public boolean admits(int length) {
+        if (!isOverloaded || length < lengthMax) {
+            return true;
+        }
+        long now = nanoTime.getAsLong();
+        isOverloaded = now - refusedNanos < CALM_NANOS;
+        refusedNanos = now;
+        return !isOverloaded;
+    }
+
+    /** Records that a limit of memory has refused a call, without which the queue would grow. */
+    public void onFull() {
+        wasFull = true;
+    }
+
+    /**
+     * Records that calls have succeeded, and judges the queue.
+     *
+     * @param waitedNanos how long its oldest call has waited; 0 if it is empty
+     * @return how many of its newest calls must be refused
+     */
+    public int onSucceeded(int count, int length, long waitedNanos, long nowNanos) {
+        perSecond.add(count, nowNanos);
+        lengthMax =
+                Math.max(
+                        OVERLOADED_LENGTH_MIN,
+                        (int) (OVERLOADED_SECONDS_OF_WORK * perSecond.get(nowNanos)));
+        boolean isGrowing = takesStep(length, nowNanos) && steps >= GROWTH_STEPS;
+        boolean waitsTooLong =
+                waitedNanos > waitNanosMax || (isGrowing && waitedNanos > LONG_WAIT_NANOS);
+        if (!waitsTooLong || length <= lengthMax) {
+            return 0;
+        }
+        isOverloaded = true;
+        refusedNanos = nowNanos;
+        forgetGrowth(0);
+        return length - lengthMax;
+    }
+
+    /** Follows the length, and returns whether it has grown by another step. */
+    private boolean takesStep(int length, long nowNanos) {
+        double step = 1 + STEP_SECONDS_OF_WORK * perSecond.get(nowNanos);
+        if (length == 0 || length < steppedLength - 2 * step) {
+            forgetGrowth(length);
+            return false;
+        }
+        if (nowNanos - steppedNanos < STEP_NANOS || !(wasFull || length >= steppedLength + step)) {
+            return false;
+        }
+        steps++;
+        steppedNanos = nowNanos;
+        steppedLength = length;
+        wasFull = false;
+        return true;
+    }
+
+    private void forgetGrowth(int length) {
+        steps = 0;
+        steppedLength = length;
+        wasFull = false;
+    }
+
+    /** The calls that the queue holds in an overload. */
+    public int lengthMax() {
+        return lengthMax;
+    }
+}

@@ -1,0 +1,42 @@
+package io.quorate.api.support;
+
+import java.time.Duration;
+
+/**
+ * Bounds the commands or bytes in flight by those that have succeeded within a horizon. So they
+ * fill a long link, but queue before any bottleneck for only about that horizon. Internal, and not
+ * thread-safe.
+ */
+public final class RateWindow {
+
+    private final RecentSum succeeded;
+    private long inFlight;
+
+    public RateWindow(Duration horizon) {
+        this.succeeded = new RecentSum(horizon);
+    }
+
+    /**
+     * @param floor what may be in flight although nothing has succeeded
+     */
+    public boolean hasRoom(long floor, long nowNanos) {
+        return inFlight < floor || inFlight < succeeded.get(nowNanos);
+    }
+
+    public long inFlight() {
+        return inFlight;
+    }
+
+    public void onSent(int amount) {
+        inFlight += amount;
+    }
+
+    public void onSucceeded(int amount, long nowNanos) {
+        inFlight -= amount;
+        succeeded.add(amount, nowNanos);
+    }
+
+    public void onFailed(int amount) {
+        inFlight -= amount;
+    }
+}

@@ -1,0 +1,35 @@
+package io.quorate.api.support;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A sum whose terms decay exponentially. At a steady rate, it equals what is added within one
+ * horizon. Not thread-safe.
+ */
+final class RecentSum {
+
+    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final double horizonNanos;
+    private double sum;
+    private long decayedNanos;
+
+    RecentSum(Duration horizon) {
+        this.horizonNanos = (double) horizon.toNanos();
+    }
+
+    void add(long amount, long nowNanos) {
+        sum = get(nowNanos) + amount;
+    }
+
+    double get(long nowNanos) {
+        if (sum == 0) {
+            decayedNanos = nowNanos;
+        } else if (nowNanos - decayedNanos >= STEP_NANOS) {
+            sum *= StrictMath.exp((decayedNanos - nowNanos) / horizonNanos);
+            decayedNanos = nowNanos;
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,98 @@
+package io.quorate.api.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A queue before a server that takes ten calls in each step of 10 ms. */
+class BacklogTest {
+
+    private long now;
+    private final Backlog backlog = new Backlog(Duration.ofSeconds(10), () -> now);
+    private final Deque<Long> queue = new ArrayDeque<>();
+    private int capacity = 10;
+    private int served;
+    private int refused;
+
+    private void arrive(int calls) {
+        for (int i = 0; i < calls; i++) {
+            if (backlog.admits(queue.size())) {
+                queue.add(now);
+            } else {
+                refused++;
+            }
+        }
+    }
+
+    private void run(int seconds, int callsPerStep) {
+        for (int step = 0; step < 100 * seconds; step++) {
+            now += 10_000_000;
+            arrive(callsPerStep);
+            int count = Math.min(capacity, queue.size());
+            for (int i = 0; i < count; i++) {
+                queue.remove();
+                served++;
+            }
+            long waited = queue.isEmpty() ? 0 : now - queue.getFirst();
+            int excess = count == 0 ? 0 : backlog.onSucceeded(count, queue.size(), waited, now);
+            for (int i = 0; i < excess; i++) {
+                queue.removeLast();
+                refused++;
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {11, 20, 100})
+    void anOverloadKeepsTheServerBusyAndTheQueueShort(int callsPerStep) {
+        run(20, callsPerStep);
+
+        assertThat(served).isEqualTo(20_000);
+        assertThat(queue.size()).isLessThan(250);
+    }
+
+    @Test
+    void aBurstIsAdmittedTwoSecondsAfterAnOverload() {
+        run(5, 100);
+        run(2, 5);
+        refused = 0;
+
+        arrive(1_000);
+        run(5, 5);
+
+        assertThat(refused).isZero();
+    }
+
+    @Test
+    void aLongQueueThatDoesNotGrowIsServed() {
+        arrive(5_000);
+        run(60, 10);
+
+        assertThat(refused).isZero();
+    }
+
+    @Test
+    void callsWaitThroughAnOutage() {
+        run(2, 8);
+        capacity = 0;
+        run(5, 8);
+        capacity = 10;
+        run(30, 8);
+
+        assertThat(refused).isZero();
+    }
+
+    @Test
+    void whatWouldTimeOutIsRefusedBefore() {
+        arrive(20_000);
+        run(9, 0);
+
+        assertThat(queue).isEmpty();
+        assertThat(served).isGreaterThan(8_500);
+    }
+}

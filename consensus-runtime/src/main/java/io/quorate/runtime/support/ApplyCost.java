@@ -1,0 +1,75 @@
+package io.quorate.runtime.support;
+
+import io.quorate.api.ConsensusEngine;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Measures how long the state machine takes for a command, and derives how many keep it busy. One
+ * thread updates it, and any may read it. Internal.
+ */
+public final class ApplyCost {
+
+    /** The most work in one batch, whose results come together. */
+    private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A batch that takes much longer than this replaces the earlier measurements. */
+    private static final double MEMORY_NANOS = 20e6;
+
+    private double recentNanos;
+    private double recentCommands;
+
+    /**
+     * The most that a batch may cost whatever its size, as for a sync. Without it, each smaller
+     * batch would raise the cost of a command, and shrink the next.
+     */
+    private long fixedNanos;
+
+    private volatile long roundTripNanos;
+    private volatile int window = Integer.MAX_VALUE;
+    private volatile int batchMax = Integer.MAX_VALUE;
+
+    /** An engine that measures the cost. */
+    public interface Source {
+        /** Internal. Empty while nothing is applied. */
+        Optional<ApplyCost> applyCost();
+    }
+
+    /** Empty for an engine that does not measure it. */
+    public static Optional<ApplyCost> of(ConsensusEngine engine) {
+        return engine instanceof Source source ? source.applyCost() : Optional.empty();
+    }
+
+    public void onRoundTrip(long nanos) {
+        roundTripNanos = nanos;
+    }
+
+    public void onBatch(int commands, long nanos) {
+        double kept = Math.min(0.5, StrictMath.exp(-nanos / MEMORY_NANOS));
+        recentNanos = kept * recentNanos + nanos;
+        recentCommands = kept * recentCommands + commands;
+        fixedNanos = commands == 1 ? nanos : Math.min(fixedNanos, nanos);
+        batchMax = commandsWithin(BATCH_NANOS + fixedNanos);
+        // One batch runs and one waits, while a follower's further commands take two round trips.
+        window = Math.max(2, commandsWithin(2 * (BATCH_NANOS + fixedNanos + roundTripNanos)));
+    }
+
+    private int commandsWithin(long nanos) {
+        return (int) Math.ceil(nanos * recentCommands / (recentNanos + 1));
+    }
+
+    /** The commands that one replica must have in flight to keep the state machine busy. */
+    public int window() {
+        return window;
+    }
+
+    /** The most commands for one batch. */
+    public int batchMax() {
+        return batchMax;
+    }
+
+    /** The longest round trip to a voter. */
+    public long roundTripNanos() {
+        return roundTripNanos;
+    }
+}

@@ -1,0 +1,87 @@
+package io.quorate.runtime.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.EngineLimits;
+import io.quorate.runtime.host.MemoryBudget;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class AdmissionQueueTest {
+
+    private long now;
+    private final MemoryBudget memory = new MemoryBudget(64 << 20);
+    private final AdmissionQueue<Boolean> queue =
+            new AdmissionQueue<>(
+                    null,
+                    EngineLimits.DEFAULT,
+                    new PendingLimit(EngineLimits.DEFAULT, memory),
+                    () -> now,
+                    (result, failure) -> result);
+    private final Deque<CompletableFuture<Boolean>> inFlight = new ArrayDeque<>();
+    private final List<CompletableFuture<Boolean>> results = new ArrayList<>();
+    private final List<Integer> begun = new ArrayList<>();
+
+    private void pass(int count, int bytes) {
+        for (int i = 0; i < count; i++) {
+            int number = results.size();
+            results.add(
+                    queue.pass(
+                                    bytes,
+                                    () -> {
+                                        begun.add(number);
+                                        inFlight.add(new CompletableFuture<>());
+                                        return inFlight.getLast();
+                                    })
+                            .toCompletableFuture());
+        }
+    }
+
+    private void endAll(boolean wasApplied) {
+        while (!inFlight.isEmpty()) {
+            inFlight.remove().complete(wasApplied);
+        }
+    }
+
+    @Test
+    void anOverloadRefusesOnlyWhatHasNotBegun() {
+        for (int step = 0; step < 1_000; step++) {
+            now += 10_000_000;
+            pass(10, 100);
+            inFlight.remove().complete(true);
+        }
+        endAll(true);
+
+        assertThat(begun)
+                .isSorted()
+                .hasSizeBetween(1_000, 1_200)
+                .allMatch(number -> results.get(number).getNow(false));
+        assertThat(results)
+                .filteredOn(CompletableFuture::isCompletedExceptionally)
+                .hasSize(10_000 - begun.size());
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void anAttemptDoesNotBeginAfterItsTimeout() {
+        pass(2, 2 << 20);
+        now += EngineLimits.DEFAULT.proposalTimeout().toNanos();
+        endAll(false);
+
+        assertThat(begun).containsExactly(0);
+        assertThat(results.get(1)).isCompletedExceptionally();
+    }
+
+    @Test
+    void whatWaitsIsBoundedInBytesAndNotInItsNumber() {
+        pass(50_000, 10);
+        assertThat(results).noneMatch(CompletableFuture::isDone);
+
+        pass(100, 1 << 20);
+        assertThat(memory.usedBytes()).isBetween(31L << 20, 33L << 20);
+    }
+}

@@ -1,0 +1,26 @@
+package io.quorate.runtime.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Test;
+
+class AnnouncementsTest {
+
+    private static final int BYTES_OF_0_4_0 = Integer.BYTES + Long.BYTES;
+
+    @Test
+    void callsAreOrderedOnlyOnceEveryMemberKnowsHow() {
+        Announcements heard = new Announcements(NodeId.of(1), 0, () -> 0, () -> 0);
+        heard.expect(Member.voters("n1", "n2", "n3"));
+
+        heard.read(NodeId.of(2), ByteBuffer.allocate(BYTES_OF_0_4_0 + 1));
+        assertThat(heard.mayOrder()).isFalse();
+        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES_OF_0_4_0));
+        assertThat(heard.mayOrder()).isFalse();
+        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES_OF_0_4_0 + 1));
+        assertThat(heard.mayOrder()).isTrue();
+    }
+}

@@ -1,0 +1,30 @@
+package io.quorate.runtime.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class ApplyCostTest {
+
+    private static final long MILLI = 1_000_000;
+
+    private final ApplyCost cost = new ApplyCost();
+
+    @Test
+    void oneSlowBatchOutweighsManyQuickOnes() {
+        cost.onBatch(4_000, MILLI);
+        cost.onBatch(20, 200 * MILLI);
+
+        assertThat(cost.window()).isBetween(20, 22);
+    }
+
+    @Test
+    void batchesGrowIfTheirCostDoesNotDependOnTheirSize() {
+        cost.onBatch(10, 300 * MILLI);
+        for (int i = 0; i < 30; i++) {
+            cost.onBatch(cost.batchMax(), 300 * MILLI);
+        }
+
+        assertThat(cost.batchMax()).isGreaterThan(1_000);
+    }
+}

@@ -1,0 +1,101 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.EngineListener;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Where an application's code runs, and what it may do there. */
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class CallbacksTest {
+
+    @TempDir Path folder;
+    private ReplicaGroup group;
+    private final CompletableFuture<Void> release = new CompletableFuture<>();
+
+    @AfterEach
+    void close() {
+        release.complete(null);
+        group.close();
+    }
+
+    private static <T> T join(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
+    }
+
+    private static String thread() {
+        return Thread.currentThread().getName();
+    }
+
+    /** Starts one replica of three, so that no call completes before its callback is chained. */
+    private void startOne(EngineListener listener) throws IOException {
+        group = new ReplicaGroup(folder, "raft", "inmemory", builder -> builder.listener(listener));
+        group.start(1);
+    }
+
+    @Test
+    void callbacksAndListenersRunOnCallbackThreads() throws IOException {
+        Set<String> threads = ConcurrentHashMap.newKeySet();
+        startOne(event -> threads.add(thread()));
+        group.replica(1).engine().addListener(event -> threads.add(thread()));
+        List<String> results = new CopyOnWriteArrayList<>();
+        group.at(1).submit("a").thenRun(() -> results.add(thread()));
+        group.at(1).read(() -> 0).thenRun(() -> results.add(thread()));
+        group.replica(1).admin().members().thenRun(() -> results.add(thread()));
+
+        group.start(2, 3);
+        Polling.await(() -> results.size() == 3);
+
+        assertThat(results).containsOnly("replica-callbacks");
+        assertThat(threads).containsOnly("replica-callbacks");
+        assertThat(join(group.at(2).read(CallbacksTest::thread)))
+                .matches("replica-callbacks|.*-apply");
+    }
+
+    @Test
+    void moreCallbacksThanThreadsWaitForCallsOfTheirOwn() throws IOException {
+        startOne(event -> {});
+        List<CompletionStage<String>> results =
+                IntStream.range(0, 200)
+                        .mapToObj(
+                                i ->
+                                        group.at(1)
+                                                .submit("a")
+                                                .thenApply(
+                                                        first ->
+                                                                join(
+                                                                        group.at(1)
+                                                                                .read(() -> "b")
+                                                                                .thenCompose(
+                                                                                        group.at(1)
+                                                                                                ::submit))))
+                        .toList();
+
+        group.start(2, 3);
+        Polling.await(() -> results.stream().allMatch(each -> each.toCompletableFuture().isDone()));
+
+        assertThat(group.commandsAt(1)).hasSize(400);
+    }
+
+    @Test
+    void aCallbackOrListenerThatHangsHoldsUpNothingElse() throws IOException {
+        startOne(event -> release.join());
+        group.at(1).submit("a").thenRun(release::join);
+
+        group.start(2, 3);
+
+        assertThat(join(group.at(1).submit("b"))).isEqualTo("2");
+    }
+}

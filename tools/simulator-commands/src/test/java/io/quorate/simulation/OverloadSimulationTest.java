@@ -1,0 +1,60 @@
+package io.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** An overload is refused and the rest is served, on links of any length. */
+@Tag("slow")
+class OverloadSimulationTest {
+
+    private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 8, 40);
+
+    private static final MistakeSearch SEARCH =
+            new MistakeSearch(
+                    OverloadSimulationTest.class,
+                    Path.of("../../consensus-runtime/src/main/java/io/quorate/runtime"),
+                    40);
+
+    @Test
+    void everyRuleIsKept() {
+        for (long seed = 1; seed <= WORLDS; seed++) {
+            assertThat(OverloadWorlds.brokenRule(seed)).as("seed " + seed).isEmpty();
+        }
+    }
+
+    static Stream<PlantedMistake> mistakes() {
+        return Stream.of(
+                new PlantedMistake(
+                        "the window ignores the cost of applying",
+                        "admission/SendWindow",
+                        "commands.inFlight() < size",
+                        "size > 0"),
+                new PlantedMistake(
+                        "the window ignores the round trip",
+                        "host/ApplyCost",
+                        "roundTripNanos = nanos;",
+                        ""),
+                new PlantedMistake(
+                        "new commands join an overloaded queue",
+                        "session/Submitter",
+                        "!backlog.admits(queue.size() + arrived.size())",
+                        "false"),
+                new PlantedMistake(
+                        "a command in flight is refused",
+                        "session/Submitter",
+                        "Submission unsent = queue.removeLast();",
+                        "Submission unsent = queue.removeLast(); session.forEach((sent, number) -> sent.fail(PendingLimit.overloaded(backlog)));"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
+        SEARCH.find(mistake, OverloadWorlds.class);
+    }
+}
