@@ -2,6 +2,7 @@ package io.quorate.api;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Where a replica runs its application's queries and callbacks. Internal. */
@@ -11,12 +12,17 @@ public interface Callbacks {
     Callbacks IN_PLACE = () -> (task, bytes) -> task.run();
 
     /** Runs what follows one call. */
-    interface Target {
+    interface Target extends Executor {
 
         /**
          * @param bytes the size of the result that waits with the task
          */
         void run(Runnable task, int bytes);
+
+        @Override
+        default void execute(Runnable task) {
+            run(task, 0);
+        }
 
         /**
          * Returns a stage that completes here, as {@code source} does. A caller who completes that

@@ -87,9 +87,9 @@ public final class Replica implements AutoCloseable {
      * command to the leader, and retries through elections and changes of engine until {@link
      * SubmitLimits#timeout}.
      *
-     * <p>The commands that one thread submits to this replica are applied in that order, once no
-     * member runs release 0.4.0. One that fails does not stop the later ones: it takes effect
-     * before them, or never.
+     * <p>The commands that one thread submits to this replica are applied in that order, once every
+     * member has been up with a release after 0.4.0. One that fails does not stop the later ones:
+     * it takes effect before them, or never.
      *
      * <p>If commands keep arriving faster than they are applied, the excess fails with {@link
      * ConsensusError.Overloaded}.
@@ -197,21 +197,33 @@ public final class Replica implements AutoCloseable {
         }
         Callbacks.Target target = callbacks.forCall();
         return sessions.read(mode)
-                .thenComposeAsync(
-                        readiness -> runQuery(readiness, query), task -> target.run(task, 0));
+                .thenComposeAsync(readiness -> runQuery(readiness, query), target);
     }
 
     private <T> CompletionStage<T> runQuery(ReadResult readiness, Supplier<T> query) {
         if (readiness instanceof ReadResult.Refused refused) {
             return CompletableFuture.failedStage(refused.error().asException());
         }
+        Callbacks.Target target = callbacks.forCall();
         BooleanSupplier stillValid = ((ReadResult.Ready) readiness).stillValid();
         CompletionStage<T> queried =
                 stateMachine instanceof TypedStateMachine<?, ?> typed
-                        ? callbacks.forCall().deliver(typed.runQuery(query))
-                        : CompletableFuture.completedStage(query.get());
+                        ? target.deliver(typed.runQuery(() -> whileOpen(query), target))
+                        : CompletableFuture.completedStage(whileOpen(query));
         // If the lease expired during the query, repeat it as a linearizable read.
         return queried.thenCompose(result -> stillValid.getAsBoolean() ? queried : read(query));
+    }
+
+    /** The application may have closed its state since the query was queued. */
+    private <T> T whileOpen(Supplier<T> query) {
+        if (engine.status().health() == EngineStatus.Health.CLOSED) {
+            throw new ConsensusError.Closed().asException();
+        }
+        return query.get();
+    }
+
+    Callbacks callbacks() {
+        return callbacks;
     }
 
     /**

@@ -31,9 +31,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Any thread may call any method. The methods that add, open, join, change or remove a group are
- * blocking, so do not call them from a callback on a replica's {@code CompletionStage}. On failure
- * they throw a {@link ConsensusException}; if its error is {@link ConsensusError.Invalid}, nothing
- * has changed.
+ * blocking. On failure they throw a {@link ConsensusException}; if its error is {@link
+ * ConsensusError.Invalid}, nothing has changed.
  */
 public final class ReplicaNode implements AutoCloseable {
 

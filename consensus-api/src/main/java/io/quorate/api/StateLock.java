@@ -1,27 +1,55 @@
 package io.quorate.api;
 
+import io.quorate.api.support.OverloadDetector;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prevents queries and changes of a state from running at the same time. A query never waits for
  * the lock, which would hold up the callbacks behind it. If the lock is held, the query is queued,
- * and the thread that holds the lock runs it afterwards.
+ * and the thread that holds the lock runs it afterwards. Changes and queries take turns, so neither
+ * starves.
  */
 final class StateLock {
 
     private static final int QUERIES_MAX = 1 << 16;
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private record Query<T>(
+            Supplier<T> body, Executor executor, long queuedNanos, CompletableFuture<T> result) {
+
+        /** Returns the task that completes the result. */
+        Runnable run() {
+            try {
+                T value = body.get();
+                return () -> result.complete(value);
+            } catch (RuntimeException | Error e) {
+                return () -> result.completeExceptionally(e);
+            }
+        }
+
+        void refuse(int limit) {
+            result.completeExceptionally(
+                    new ConsensusError.Overloaded("the number of waiting queries", limit)
+                            .asException());
+        }
+    }
 
     private final Semaphore permit = new Semaphore(1);
 
-    /** Each entry runs a query, and returns the task that completes the query's future. */
-    private final Queue<Supplier<Runnable>> queries = new LinkedBlockingQueue<>(QUERIES_MAX);
+    // The following fields are guarded by this.
+    private final Deque<Query<?>> queries = new ArrayDeque<>(1);
+    private final OverloadDetector detector =
+            new OverloadDetector(SubmitLimits.DEFAULT.timeout(), System::nanoTime);
 
     /** Waits for exclusive use of the state. */
     void lock() {
@@ -33,40 +61,64 @@ final class StateLock {
         runQueries();
     }
 
-    <T> CompletionStage<T> query(Supplier<T> query) {
-        CompletableFuture<T> future = new CompletableFuture<>();
-        boolean isQueued =
-                queries.offer(
-                        () -> {
-                            try {
-                                T result = query.get();
-                                return () -> future.complete(result);
-                            } catch (RuntimeException | Error e) {
-                                return () -> future.completeExceptionally(e);
-                            }
-                        });
+    /**
+     * @param executor runs the next turn if this query is left over from one
+     */
+    <T> CompletionStage<T> query(Supplier<T> body, Executor executor) {
+        Query<T> query = new Query<>(body, executor, System.nanoTime(), new CompletableFuture<>());
+        synchronized (this) {
+            if (queries.size() < QUERIES_MAX && detector.admits(queries.size())) {
+                queries.addLast(query);
+            } else {
+                query.refuse(queries.size());
+            }
+        }
         runQueries();
-        return isQueued
-                ? future
-                : CompletableFuture.failedStage(
-                        new ConsensusError.Overloaded("the number of waiting queries", QUERIES_MAX)
-                                .asException());
+        return query.result;
     }
 
     /**
-     * Runs the queued queries if the state is not in use. Their futures complete after the lock is
-     * released, so callbacks may queue further queries.
+     * Runs queued queries for one turn, if the state is not in use. Their futures complete after
+     * the lock is released, so callbacks may queue further queries.
      */
     private void runQueries() {
         // A thread that is waiting in lock() has priority. It runs the remaining queries when it
         // unlocks.
-        while (!queries.isEmpty() && !permit.hasQueuedThreads() && permit.tryAcquire()) {
-            List<Runnable> completions = new ArrayList<>();
-            for (int left = queries.size(); left > 0; left--) {
-                completions.add(queries.remove().get());
-            }
-            permit.release();
-            completions.forEach(Runnable::run);
+        if (peek() == null || permit.hasQueuedThreads() || !permit.tryAcquire()) {
+            return;
         }
+        List<Runnable> completions = new ArrayList<>();
+        long end = System.nanoTime() + TURN_NANOS;
+        for (Query<?> next = poll();
+                next != null;
+                next = System.nanoTime() - end < 0 ? poll() : null) {
+            completions.add(next.run());
+        }
+        refuseExcess(completions);
+        permit.release();
+        Query<?> left = peek();
+        if (left != null) {
+            left.executor.execute(this::runQueries);
+        }
+        completions.forEach(Runnable::run);
+    }
+
+    private synchronized void refuseExcess(List<Runnable> completions) {
+        long now = System.nanoTime();
+        long waited = queries.isEmpty() ? 0 : now - queries.getFirst().queuedNanos;
+        int excess = detector.onSucceeded(completions.size(), queries.size(), waited, now);
+        int limit = detector.lengthMax();
+        for (int i = 0; i < excess; i++) {
+            Query<?> newest = queries.removeLast();
+            completions.add(() -> newest.refuse(limit));
+        }
+    }
+
+    private synchronized @Nullable Query<?> peek() {
+        return queries.peekFirst();
+    }
+
+    private synchronized @Nullable Query<?> poll() {
+        return queries.pollFirst();
     }
 }

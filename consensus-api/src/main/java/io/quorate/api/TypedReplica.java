@@ -81,7 +81,10 @@ public final class TypedReplica<C, R> implements AutoCloseable {
                                 .toCompletableFuture()
                                 .orTimeout(CAUSE_SECONDS_MAX, TimeUnit.SECONDS)
                         : CompletableFuture.completedStage(known);
-        found.whenComplete((cause, unread) -> fail(result, failure.initCause(cause)));
+        replica.callbacks()
+                .forCall()
+                .deliver(found)
+                .whenComplete((cause, unread) -> fail(result, failure.initCause(cause)));
     }
 
     /** Wraps the failure as a dependent stage does. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -304,12 +305,13 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
     }
 
     /** Runs a query while no other method of this state machine runs. */
-    final <T> CompletionStage<T> runQuery(Supplier<T> query) {
+    final <T> CompletionStage<T> runQuery(Supplier<T> query, Executor executor) {
         return lock.query(
                 () -> {
                     checkIntact();
                     return query.get();
-                });
+                },
+                executor);
     }
 
     /** Does nothing by default. */

@@ -81,7 +81,8 @@ class TypedStateMachineTest {
                 };
         assertThatThrownBy(() -> add(1)).isInstanceOf(UncheckedIOException.class);
 
-        assertThat(sum.runQuery(() -> sum.value).toCompletableFuture()).isCompletedExceptionally();
+        assertThat(sum.runQuery(() -> sum.value, Runnable::run).toCompletableFuture())
+                .isCompletedExceptionally();
         assertThatThrownBy(sum::prepareSnapshot).hasMessageContaining("incomplete");
     }
 
@@ -133,7 +134,7 @@ class TypedStateMachineTest {
         List<CompletableFuture<Long>> reads = new ArrayList<>();
         sum.duringExecute =
                 () -> {
-                    reads.add(sum.runQuery(() -> sum.value).toCompletableFuture());
+                    reads.add(sum.runQuery(() -> sum.value, Runnable::run).toCompletableFuture());
                     assertThat(reads.get(0)).isNotDone();
                     sum.value++;
                 };

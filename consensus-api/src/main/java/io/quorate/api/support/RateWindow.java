@@ -10,17 +10,25 @@ import java.time.Duration;
 public final class RateWindow {
 
     private final RecentSum succeeded;
+    private final long horizonNanos;
+    private double stretch = 1;
     private long inFlight;
 
     public RateWindow(Duration horizon) {
         this.succeeded = new RecentSum(horizon);
+        this.horizonNanos = horizon.toNanos();
     }
 
     /**
      * @param floor what may be in flight although nothing has succeeded
      */
     public boolean hasRoom(long floor, long nowNanos) {
-        return inFlight < floor || inFlight < succeeded.get(nowNanos);
+        return inFlight < floor || inFlight < stretch * succeeded.get(nowNanos);
+    }
+
+    /** Allows for a time in flight beyond the horizon, such as that on a long link. */
+    public void extendBy(long nanos) {
+        stretch = 1 + (double) nanos / horizonNanos;
     }
 
     public long inFlight() {

@@ -4,11 +4,12 @@ import io.quorate.api.Burst;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
-import io.quorate.api.support.Backlog;
+import io.quorate.api.support.OverloadDetector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
@@ -17,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits the single attempts that callers make at a leader. Those beyond the {@link SendWindow}
- * wait in order, and the {@link Backlog} refuses an overload. Thread-safe.
+ * Admits the single attempts that callers make. Those beyond the {@link SendWindow} wait in order,
+ * and the {@link OverloadDetector} refuses an overload. Thread-safe.
  *
  * <p>Invariant: an attempt that is refused here has not begun, and never will.
  *
@@ -26,21 +27,36 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdmissionQueue<T> {
 
-    private record Attempt<T>(
-            Supplier<CompletionStage<T>> start,
-            int bytes,
-            long arrivedNanos,
-            CompletableFuture<T> result) {}
+    private final class Attempt {
+        final Supplier<CompletionStage<T>> start;
+        final int bytes;
+        final long arrivedNanos = nanoTime.getAsLong();
+        final CompletableFuture<T> result = new CompletableFuture<>();
 
+        /** The window that counts it, once it has begun. */
+        @Nullable SendWindow sentIn;
+
+        Attempt(Supplier<CompletionStage<T>> start, int bytes) {
+            this.start = start;
+            this.bytes = bytes;
+        }
+
+        void enter(SendWindow present) {
+            sentIn = present;
+            present.onSent(bytes);
+        }
+    }
+
+    private final ConsensusEngine engine;
     private final LongSupplier nanoTime;
     private final EngineLimits limits;
     private final BiPredicate<T, @Nullable Throwable> wasApplied;
 
     // The following fields are guarded by this.
-    private final SendWindow window;
-    private final Backlog backlog;
+    private SendWindow window;
+    private final OverloadDetector detector;
     private final PendingLimit pending;
-    private final Deque<Attempt<T>> waiting = new ArrayDeque<>();
+    private final Deque<Attempt> waiting = new ArrayDeque<>();
     private boolean isDraining;
 
     /**
@@ -52,11 +68,12 @@ public final class AdmissionQueue<T> {
             PendingLimit pending,
             LongSupplier nanoTime,
             BiPredicate<T, @Nullable Throwable> wasApplied) {
+        this.engine = engine;
         this.nanoTime = nanoTime;
         this.limits = limits;
         this.wasApplied = wasApplied;
         this.window = new SendWindow(engine);
-        this.backlog = new Backlog(limits.proposalTimeout(), nanoTime);
+        this.detector = new OverloadDetector(limits.proposalTimeout(), nanoTime);
         this.pending = pending;
     }
 
@@ -65,25 +82,36 @@ public final class AdmissionQueue<T> {
      * fails with {@link ConsensusError.Overloaded}.
      */
     public CompletionStage<T> pass(int bytes, Supplier<CompletionStage<T>> start) {
-        Attempt<T> attempt =
-                new Attempt<>(start, bytes, nanoTime.getAsLong(), new CompletableFuture<>());
+        Attempt attempt = new Attempt(start, bytes);
         synchronized (this) {
             ConsensusError refusal =
-                    backlog.admits(waiting.size())
+                    detector.admits(waiting.size())
                             ? pending.add(bytes)
-                            : PendingLimit.overloaded(backlog);
+                            : PendingLimit.overloaded(detector);
             if (refusal != null) {
-                backlog.onFull();
+                detector.onFull();
                 return CompletableFuture.failedStage(refusal.asException());
             }
             if (isDraining || !waiting.isEmpty() || !hasRoom(attempt.arrivedNanos)) {
                 waiting.addLast(attempt);
                 return attempt.result;
             }
-            window.onSent(bytes);
+            attempt.enter(window);
         }
         begin(attempt);
         return attempt.result;
+    }
+
+    /** Stops counting the attempts in flight, which a former leader may never answer. */
+    public void onLeaderChanged() {
+        synchronized (this) {
+            window = new SendWindow(engine);
+            if (isDraining) {
+                return;
+            }
+            isDraining = true;
+        }
+        Burst.run(this::drain);
     }
 
     private boolean hasRoom(long nowNanos) {
@@ -91,7 +119,7 @@ public final class AdmissionQueue<T> {
         return window.hasRoom(nowNanos);
     }
 
-    private void begin(Attempt<T> attempt) {
+    private void begin(Attempt attempt) {
         CompletionStage<T> begun;
         try {
             begun = attempt.start.get();
@@ -109,25 +137,26 @@ public final class AdmissionQueue<T> {
                 });
     }
 
-    private void onEnded(Attempt<T> attempt, boolean hasSucceeded) {
+    private void onEnded(Attempt attempt, boolean hasSucceeded) {
         long now = nanoTime.getAsLong();
-        List<Attempt<T>> refused;
+        List<Attempt> refused;
         ConsensusError overloaded;
         boolean drains;
         synchronized (this) {
             pending.remove(attempt.bytes);
             int excess = 0;
+            SendWindow sentIn = Objects.requireNonNull(attempt.sentIn);
             if (hasSucceeded) {
-                window.onSucceeded(attempt.bytes, now);
-                excess = backlog.onSucceeded(1, waiting.size(), waitedNanos(now), now);
+                sentIn.onSucceeded(attempt.bytes, now);
+                excess = detector.onSucceeded(1, waiting.size(), waitedNanos(now), now);
             } else {
-                window.onFailed(attempt.bytes);
+                sentIn.onFailed(attempt.bytes);
             }
             if (waiting.isEmpty()) {
                 return;
             }
             refused = takeRefused(excess, now);
-            overloaded = PendingLimit.overloaded(backlog);
+            overloaded = PendingLimit.overloaded(detector);
             drains = !isDraining;
             isDraining = true;
         }
@@ -142,8 +171,8 @@ public final class AdmissionQueue<T> {
     }
 
     /** Removes the newest attempts, and those that have waited for their whole timeout. */
-    private List<Attempt<T>> takeRefused(int newest, long nowNanos) {
-        List<Attempt<T>> refused = new ArrayList<>();
+    private List<Attempt> takeRefused(int newest, long nowNanos) {
+        List<Attempt> refused = new ArrayList<>();
         while (refused.size() < newest) {
             refused.add(waiting.removeLast());
         }
@@ -156,17 +185,17 @@ public final class AdmissionQueue<T> {
 
     /** One thread drains at a time, so attempts that fail at once cause no recursion. */
     private void drain() {
-        for (Attempt<T> next = takeNext(); next != null; next = takeNext()) {
+        for (Attempt next = takeNext(); next != null; next = takeNext()) {
             begin(next);
         }
     }
 
-    private synchronized @Nullable Attempt<T> takeNext() {
+    private synchronized @Nullable Attempt takeNext() {
         isDraining = !waiting.isEmpty() && hasRoom(nanoTime.getAsLong());
         if (!isDraining) {
             return null;
         }
-        window.onSent(waiting.getFirst().bytes);
+        waiting.getFirst().enter(window);
         return waiting.removeFirst();
     }
 }

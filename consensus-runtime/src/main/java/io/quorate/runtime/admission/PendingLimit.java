@@ -2,7 +2,7 @@ package io.quorate.runtime.admission;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
-import io.quorate.api.support.Backlog;
+import io.quorate.api.support.OverloadDetector;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.host.MemoryBudget;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +59,11 @@ public final class PendingLimit {
                 bytes);
     }
 
-    /** The error for a command that a backlog has refused. */
-    public static ConsensusError overloaded(Backlog backlog) {
+    /** The error for a command that the detector has refused. */
+    public static ConsensusError overloaded(OverloadDetector detector) {
         return new ConsensusError.Overloaded(
                 "the queue of commands, which arrive faster than they are applied,",
-                backlog.lengthMax());
+                detector.lengthMax());
     }
 
     public int count() {

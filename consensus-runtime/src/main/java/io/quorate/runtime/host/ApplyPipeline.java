@@ -50,8 +50,6 @@ final class ApplyPipeline {
     private long handedOver;
     private long applied;
     private boolean busy;
-    private int batchCommands;
-    private long batchBeganNanos;
 
     /** Set on the loop lane, and cleared on the apply lane. */
     private volatile boolean hasTask;
@@ -157,9 +155,8 @@ final class ApplyPipeline {
                 handedOver);
         busy = true;
         handedOver = batch.upTo();
-        batchCommands = batch.items().size();
-        batchBeganNanos = lanes.nanoTime();
-        lanes.applyBatch(batchCommands, () -> apply(batch));
+        long queuedNanos = lanes.nanoTime();
+        lanes.applyBatch(batch.items().size(), beganNanos -> apply(batch, queuedNanos, beganNanos));
     }
 
     private Batch nextBatch() {
@@ -191,9 +188,7 @@ final class ApplyPipeline {
                 upTo,
                 handedOver);
         busy = false;
-        if (batchCommands > 0) {
-            cost.onBatch(batchCommands, lanes.nanoTime() - batchBeganNanos);
-        }
+
         boolean hasAdvanced = upTo > applied;
         applied = Math.max(applied, upTo);
         return hasAdvanced;
@@ -231,7 +226,7 @@ final class ApplyPipeline {
         }
     }
 
-    private void apply(Batch batch) {
+    private void apply(Batch batch, long queuedNanos, long beganNanos) {
         boolean done =
                 Attempt.run(
                         () -> {
@@ -242,6 +237,8 @@ final class ApplyPipeline {
                         },
                         failure -> failed(batch, failure));
         if (done) {
+            cost.onBatch(
+                    batch.items().size(), beganNanos - queuedNanos, lanes.nanoTime() - beganNanos);
             onApplied.accept(batch.upTo());
         }
     }

@@ -3,7 +3,7 @@ package io.quorate.runtime.host;
 import io.quorate.api.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.support.Backlog;
+import io.quorate.api.support.OverloadDetector;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
@@ -21,6 +21,9 @@ final class CallbackLane {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallbackLane.class);
 
+    /** A thread that gets through fewer in one period of the timer is taken to block in them. */
+    private static final int SLOW_CALLBACKS = 50;
+
     private record Task(Runnable action, long queuedNanos) {}
 
     private final Executor pool;
@@ -30,7 +33,7 @@ final class CallbackLane {
 
     // The following fields are guarded by this.
     private final Deque<Task> tasks = new ArrayDeque<>(1);
-    private final Backlog backlog;
+    private final OverloadDetector detector;
 
     /** The threads that were asked of the pool, and those of them that are in a callback. */
     private int threads;
@@ -38,6 +41,7 @@ final class CallbackLane {
     private int busyThreads;
     private boolean isWatched;
     private int takenSinceWatch;
+    private int queuedAtWatch;
 
     /**
      * @param timer runs a task after the time from which a callback counts as blocked
@@ -47,7 +51,7 @@ final class CallbackLane {
         this.timer = timer;
         this.nanoTime = nanoTime;
         this.threadsMax = threadsMax;
-        this.backlog = new Backlog(SubmitLimits.DEFAULT.timeout(), nanoTime);
+        this.detector = new OverloadDetector(SubmitLimits.DEFAULT.timeout(), nanoTime);
     }
 
     void execute(Runnable action) {
@@ -67,7 +71,7 @@ final class CallbackLane {
 
     /** Why no further call should be made; null while the callbacks keep up. */
     synchronized @Nullable ConsensusError refusal() {
-        return backlog.admits(tasks.size())
+        return detector.admits(tasks.size())
                 ? null
                 : new ConsensusError.Overloaded(
                         "the queue of callbacks and queries, which do not keep up,", tasks.size());
@@ -99,6 +103,7 @@ final class CallbackLane {
         if (!isWatched && !tasks.isEmpty() && threadsMax > 1) {
             isWatched = true;
             takenSinceWatch = 0;
+            queuedAtWatch = tasks.size();
             timer.execute(this::onTimer);
         }
     }
@@ -106,14 +111,13 @@ final class CallbackLane {
     private synchronized void onTimer() {
         isWatched = false;
         long now = nanoTime.getAsLong();
+        long waited = tasks.isEmpty() ? 0 : now - tasks.getFirst().queuedNanos;
         if (takenSinceWatch > 0) {
             // The excess cannot be refused, since its commands have run.
-            backlog.onSucceeded(
-                    takenSinceWatch,
-                    tasks.size(),
-                    tasks.isEmpty() ? 0 : now - tasks.getFirst().queuedNanos,
-                    now);
-        } else if (!tasks.isEmpty() && busyThreads == threads && threads < threadsMax) {
+            detector.onSucceeded(takenSinceWatch, tasks.size(), waited, now);
+        }
+        boolean isBlocked = takenSinceWatch < Math.min(queuedAtWatch, SLOW_CALLBACKS * threads);
+        if (isBlocked && busyThreads == threads && threads < threadsMax) {
             threads++;
             startThread();
         }

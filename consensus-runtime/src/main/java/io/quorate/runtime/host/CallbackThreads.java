@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class CallbackThreads implements Callbacks, AutoCloseable {
 
     private static final int BLOCKED_THREADS_MAX = 64;
-    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** The lanes bound the threads. A bound here could leave none for an awaited result. */
     private static final Executor POOL =

@@ -1,5 +1,7 @@
 package io.quorate.runtime.host;
 
+import java.util.function.LongConsumer;
+
 /**
  * The four serial executors (lanes) of a replica, and its clock. Each lane runs one task at a time,
  * in submission order. The simulator implements lanes in virtual time.
@@ -31,9 +33,12 @@ public interface Lanes extends AutoCloseable {
     /** Runs a task that uses the state machine. */
     void apply(Runnable task);
 
-    /** As {@link #apply}, for a batch with this many commands, whose cost the simulator models. */
-    default void applyBatch(int commands, Runnable task) {
-        apply(task);
+    /**
+     * As {@link #apply}, for a batch with this many commands, whose cost the simulator models. The
+     * task gets the time at which the work has begun.
+     */
+    default void applyBatch(int commands, LongConsumer task) {
+        apply(() -> task.accept(nanoTime()));
     }
 
     /**

@@ -22,8 +22,10 @@ final class Announcements {
      * @param version that of its state machine; 0 if it declares none
      * @param keyBytes the heap that it can spare for idempotency keys
      * @param knowsOrder whether its build understands ordered calls
+     * @param membershipVersion that of the members that it knows
      */
-    private record Heard(int version, long keyBytes, boolean knowsOrder, long atNanos) {}
+    private record Heard(
+            int version, long keyBytes, boolean knowsOrder, long membershipVersion, long atNanos) {}
 
     private final NodeId self;
     private final int ownVersion;
@@ -32,6 +34,7 @@ final class Announcements {
     private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
     private volatile long peersKeyBytes = Long.MAX_VALUE;
     private volatile List<Member> members = List.of();
+    private volatile long membershipVersion;
     private volatile boolean hasHeardAll;
 
     private volatile boolean mayOrder;
@@ -47,25 +50,28 @@ final class Announcements {
         out.writeInt(ownVersion);
         out.writeLong(ownKeyBytes.getAsLong());
         out.writeBoolean(mayOrder);
+        out.writeLong(membershipVersion);
     }
 
     synchronized void read(NodeId peer, ByteBuffer in) {
         long now = nanoTime.getAsLong();
-        heard.put(
-                peer,
-                in.remaining() >= Integer.BYTES + Long.BYTES
-                        ? new Heard(in.getInt(), in.getLong(), in.hasRemaining(), now)
-                        : new Heard(0, Long.MAX_VALUE, false, now));
-        if (in.hasRemaining() && in.get() != 0) {
+        boolean hasVersion = in.remaining() >= Integer.BYTES + Long.BYTES;
+        int version = hasVersion ? in.getInt() : 0;
+        long keyBytes = hasVersion ? in.getLong() : Long.MAX_VALUE;
+        boolean knowsOrder = in.remaining() >= 1 + Long.BYTES;
+        if (knowsOrder && in.get() != 0) {
             onOrderBegun();
         }
+        heard.put(
+                peer, new Heard(version, keyBytes, knowsOrder, knowsOrder ? in.getLong() : 0, now));
         update();
     }
 
     /** Names the members that {@link #hasHeardAll} is about. */
-    void expect(List<Member> present) {
-        if (!present.equals(members)) {
-            members = present;
+    synchronized void expect(Membership present) {
+        if (present.version() != membershipVersion || !present.members().equals(members)) {
+            members = present.members();
+            membershipVersion = present.version();
             update();
         }
     }
@@ -84,7 +90,13 @@ final class Announcements {
                         && members.stream()
                                 .map(Member::id)
                                 .allMatch(id -> id.equals(self) || heard.containsKey(id));
-        if (hasHeardAll && heard.values().stream().allMatch(Heard::knowsOrder)) {
+        // A replica that lags may not know of a member with an older build.
+        if (hasHeardAll
+                && heard.values().stream()
+                        .allMatch(
+                                peer ->
+                                        peer.knowsOrder
+                                                && peer.membershipVersion <= membershipVersion)) {
             mayOrder = true;
         }
     }

@@ -34,7 +34,7 @@ final class KeyHeap {
         this.weight = isDurable ? DURABLE_WEIGHT : 1;
     }
 
-    /** Sets what runs, on the apply thread, when the keys change and take more than they may. */
+    /** Sets what runs, on the apply thread, when the keys change and fill their room. */
     void whenExceeded(Runnable action) {
         onExceeded = action;
     }
@@ -47,10 +47,15 @@ final class KeyHeap {
 
     /** Records how much the group's keys take. */
     void set(long bytes) {
-        long rounded = isDetached ? 0 : weight * bytes / UNIT_BYTES * UNIT_BYTES;
+        long rounded =
+                isDetached
+                        ? 0
+                        : Math.min(weight * bytes, BYTES_MAX - RESERVED_BYTES)
+                                / UNIT_BYTES
+                                * UNIT_BYTES;
         if (rounded != ownBytes.get()) {
             ALL_BYTES.addAndGet(rounded - ownBytes.getAndSet(rounded));
-            if (bytes > spareBytes()) {
+            if (bytes + UNIT_BYTES > spareBytes()) {
                 onExceeded.run();
             }
         }

@@ -99,7 +99,7 @@ final class PeerClocks {
             readings.retain(members.members().stream().map(Member::id).toList());
             announcements.retain(members);
         }
-        announcements.expect(members.members());
+        announcements.expect(members);
         for (Member member : members.members()) {
             NodeId peer = member.id();
             Long asked = askedNanos.get(peer);

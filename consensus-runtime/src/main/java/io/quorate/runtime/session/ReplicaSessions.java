@@ -45,6 +45,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     /** The parts that can be created only once the engine exists. */
     private record Running(
+            ConsensusEngine engine,
             SessionProposer proposer,
             Submitter submitter,
             AdmissionQueue<ProposalResult> proposals,
@@ -204,6 +205,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         MemoryBudget memory = NodeBudget.requestsOf(context, lanes);
         running =
                 new Running(
+                        engine,
                         proposer,
                         new Submitter(
                                 route,
@@ -248,6 +250,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             }
             case CLOCK_REQUEST, CLOCK -> {
                 boolean isRequest = kind == ForwardLink.Kind.CLOCK_REQUEST;
+                clocks.announcements().expect(running().engine.status().membership());
                 for (Bytes reading : run.bodies()) {
                     clocks.onReading(from, reading, isRequest);
                 }
@@ -316,10 +319,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                         "commands that begin with "
                                                 + SessionCommand.MARK.toHex()
                                                 + " are reserved for sessions")))
-                : running()
-                        .proposals
-                        .pass(command.size(), () -> running().versioning.propose(command))
-                        .exceptionally(Stamper::refusalOf);
+                : running().versioning.propose(command, running().proposals);
     }
 
     @Override

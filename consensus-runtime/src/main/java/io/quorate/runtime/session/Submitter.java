@@ -3,7 +3,7 @@ package io.quorate.runtime.session;
 import io.quorate.api.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.support.Backlog;
+import io.quorate.api.support.OverloadDetector;
 import io.quorate.runtime.admission.PendingLimit;
 import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.forward.Run;
@@ -63,7 +63,7 @@ final class Submitter {
     private final Lanes lanes;
     private final PendingLimit pending;
     private final SendWindow window;
-    private final Backlog backlog;
+    private final OverloadDetector detector;
     private final OrderedTasks sends = new OrderedTasks();
     private final Duration timeout;
     private final long sessionTimeoutMillis;
@@ -118,7 +118,7 @@ final class Submitter {
         this.lanes = lanes;
         this.pending = pending;
         this.window = window;
-        this.backlog = new Backlog(timeout, lanes::nanoTime);
+        this.detector = new OverloadDetector(timeout, lanes::nanoTime);
         this.timeout = timeout;
         this.sessionTimeoutMillis = Math.max(SESSION_TIMEOUT_MILLIS_MIN, 8 * timeout.toMillis());
         this.openRequest = boot;
@@ -203,12 +203,12 @@ final class Submitter {
         if (refusal != null) {
             return refusal;
         }
-        if (!backlog.admits(queue.size() + arrived.size())) {
-            return PendingLimit.overloaded(backlog);
+        if (!detector.admits(queue.size() + arrived.size())) {
+            return PendingLimit.overloaded(detector);
         }
         ConsensusError full = pending.add(command.size());
         if (full != null) {
-            backlog.onFull();
+            detector.onFull();
         }
         return full;
     }
@@ -393,11 +393,11 @@ final class Submitter {
     private void refuseExcess(int succeeded, long now, List<Runnable> actions) {
         long waited =
                 queue.isEmpty() ? 0 : now + timeout.toNanos() - queue.getFirst().deadlineNanos();
-        for (int left = backlog.onSucceeded(succeeded, queue.size(), waited, now);
+        for (int left = detector.onSucceeded(succeeded, queue.size(), waited, now);
                 left > 0;
                 left--) {
             Submission unsent = queue.removeLast();
-            ConsensusError overloaded = PendingLimit.overloaded(backlog);
+            ConsensusError overloaded = PendingLimit.overloaded(detector);
             complete(unsent, () -> unsent.fail(overloaded), actions);
         }
     }

@@ -41,6 +41,12 @@ final class VersionCheck {
     private final Duration timeout;
     private final LongSupplier nanoTime;
 
+    /**
+     * The version that was last refused. Later commands wait behind a check, so the next one waits
+     * for no member that is down.
+     */
+    private volatile int refusedVersion;
+
     VersionCheck(
             ConsensusEngine engine,
             ReplicatedContext context,
@@ -125,6 +131,7 @@ final class VersionCheck {
                                                 < version)
                         .toList();
         if (!lacking.isEmpty()) {
+            refusedVersion = version;
             throw new ConsensusError.VersionLacking(version, lacking).asException();
         }
         if (members.stream().allMatch(member -> table.versionOf(member) >= version)) {
@@ -138,7 +145,7 @@ final class VersionCheck {
 
     private boolean isAwaited(NodeId member, int version, long waitedNanos) {
         return answerOf(member, waitedNanos).isEmpty()
-                && (context.versions().versionOf(member) < version
+                && ((version != refusedVersion && context.versions().versionOf(member) < version)
                         || clocks.connected().contains(member));
     }
 

@@ -8,6 +8,7 @@ import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.ProposalResult;
+import io.quorate.runtime.admission.AdmissionQueue;
 import io.quorate.runtime.host.Lanes;
 import java.time.Duration;
 import java.util.List;
@@ -128,10 +129,14 @@ final class Versioning implements ReplicatedContext.Listener {
         return submission.result();
     }
 
-    /** As {@link ConsensusEngine#propose}. */
-    CompletionStage<ProposalResult> propose(Bytes command) {
+    /**
+     * As {@link ConsensusEngine#propose}. The application's codec runs before the queue, on this
+     * thread.
+     */
+    CompletionStage<ProposalResult> propose(Bytes command, AdmissionQueue<ProposalResult> queue) {
         if (!context.own().isDeclared()) {
-            return engine.propose(command);
+            return queue.pass(command.size(), () -> engine.propose(command))
+                    .exceptionally(Stamper::refusalOf);
         }
         int required;
         try {
@@ -143,6 +148,11 @@ final class Versioning implements ReplicatedContext.Listener {
         } catch (ConsensusException e) {
             return CompletableFuture.completedStage(Stamper.refusalOf(e));
         }
+        return queue.pass(command.size(), () -> proposeGuarded(required, command))
+                .exceptionally(Stamper::refusalOf);
+    }
+
+    private CompletionStage<ProposalResult> proposeGuarded(int required, Bytes command) {
         Bytes guarded = ContextCommand.Requiring.wrap(required, command);
         return check.isInUse(required)
                 ? proposeStamped(guarded)

@@ -5,13 +5,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how long the state machine takes for a command, and derives how many keep it busy. One
- * thread updates it, and any may read it. Internal.
+ * Measures how long the state machine takes for a command, and derives how many keep it busy. The
+ * apply thread records batches, and any may read it. Internal.
  */
 public final class ApplyCost {
 
     /** The most work in one batch, whose results come together. */
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The turns of groups that wait for the same threads shrink to this. */
+    private static final long BATCH_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** A batch that takes much longer than this replaces the earlier measurements. */
     private static final double MEMORY_NANOS = 20e6;
@@ -44,14 +47,19 @@ public final class ApplyCost {
         roundTripNanos = nanos;
     }
 
-    public void onBatch(int commands, long nanos) {
+    /** Records a batch that has waited for a thread, and has then run for {@code nanos}. */
+    public void onBatch(int commands, long waitedNanos, long nanos) {
+        if (commands == 0) {
+            return;
+        }
         double kept = Math.min(0.5, StrictMath.exp(-nanos / MEMORY_NANOS));
         recentNanos = kept * recentNanos + nanos;
         recentCommands = kept * recentCommands + commands;
         fixedNanos = commands == 1 ? nanos : Math.min(fixedNanos, nanos);
-        batchMax = commandsWithin(BATCH_NANOS + fixedNanos);
+        long batchNanos = Math.max(BATCH_NANOS_MIN, BATCH_NANOS - waitedNanos) + fixedNanos;
+        batchMax = commandsWithin(batchNanos);
         // One batch runs and one waits, while a follower's further commands take two round trips.
-        window = Math.max(2, commandsWithin(2 * (BATCH_NANOS + fixedNanos + roundTripNanos)));
+        window = Math.max(2, commandsWithin(2 * (batchNanos + roundTripNanos)));
     }
 
     private int commandsWithin(long nanos) {

@@ -67,6 +67,15 @@ class AdmissionQueueTest {
     }
 
     @Test
+    void attemptsAtAFormerLeaderHoldUpNothing() {
+        pass(2, 2 << 20);
+
+        queue.onLeaderChanged();
+
+        assertThat(begun).containsExactly(0, 1);
+    }
+
+    @Test
     void anAttemptDoesNotBeginAfterItsTimeout() {
         pass(2, 2 << 20);
         now += EngineLimits.DEFAULT.proposalTimeout().toNanos();

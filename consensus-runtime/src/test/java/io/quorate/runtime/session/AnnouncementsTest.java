@@ -3,6 +3,7 @@ package io.quorate.runtime.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
@@ -10,17 +11,20 @@ import org.junit.jupiter.api.Test;
 class AnnouncementsTest {
 
     private static final int BYTES_OF_0_4_0 = Integer.BYTES + Long.BYTES;
+    private static final int BYTES = BYTES_OF_0_4_0 + 1 + Long.BYTES;
 
     @Test
     void callsAreOrderedOnlyOnceEveryMemberKnowsHow() {
         Announcements heard = new Announcements(NodeId.of(1), 0, () -> 0, () -> 0);
-        heard.expect(Member.voters("n1", "n2", "n3"));
+        heard.expect(Membership.initial(Member.voters("n1", "n2", "n3")));
 
-        heard.read(NodeId.of(2), ByteBuffer.allocate(BYTES_OF_0_4_0 + 1));
+        heard.read(NodeId.of(2), ByteBuffer.allocate(BYTES));
         assertThat(heard.mayOrder()).isFalse();
         heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES_OF_0_4_0));
         assertThat(heard.mayOrder()).isFalse();
-        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES_OF_0_4_0 + 1));
+        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES).putLong(BYTES - Long.BYTES, 7));
+        assertThat(heard.mayOrder()).as("while a peer knows later members").isFalse();
+        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES));
         assertThat(heard.mayOrder()).isTrue();
     }
 }

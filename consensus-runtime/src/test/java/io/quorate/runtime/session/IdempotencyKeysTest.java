@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.SubmitLimits;
 import java.nio.ByteBuffer;
@@ -84,10 +85,10 @@ class IdempotencyKeysTest {
         Announcements heard = new Announcements(NodeId.of(1), 0, () -> 0, () -> 0);
         Member self = Member.voter(NodeId.of(1), "n1");
         assertThat(heard.hasHeardAll()).isFalse();
-        heard.expect(List.of(self));
+        heard.expect(Membership.initial(List.of(self)));
         assertThat(heard.hasHeardAll()).isTrue();
 
-        heard.expect(List.of(self, Member.voter(NodeId.of(2), "n2")));
+        heard.expect(Membership.initial(List.of(self, Member.voter(NodeId.of(2), "n2"))));
         assertThat(heard.hasHeardAll()).isFalse();
         heard.read(NodeId.of(2), ByteBuffer.allocate(0));
         assertThat(heard.hasHeardAll()).isTrue();
@@ -133,7 +134,7 @@ class IdempotencyKeysTest {
         AtomicInteger reports = new AtomicInteger();
         busy.whenExceeded(reports::incrementAndGet);
 
-        busy.set(busy.spareBytes() + 1);
+        busy.set(2 * busy.spareBytes());
         long left = keys.heap().spareBytes();
         busy.set(0);
 

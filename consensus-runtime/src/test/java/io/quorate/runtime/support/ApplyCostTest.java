@@ -12,17 +12,24 @@ class ApplyCostTest {
 
     @Test
     void oneSlowBatchOutweighsManyQuickOnes() {
-        cost.onBatch(4_000, MILLI);
-        cost.onBatch(20, 200 * MILLI);
+        cost.onBatch(4_000, 0, MILLI);
+        cost.onBatch(20, 0, 200 * MILLI);
 
         assertThat(cost.window()).isBetween(20, 22);
     }
 
     @Test
+    void groupsThatWaitForAThreadTakeShortTurns() {
+        cost.onBatch(100, 500 * MILLI, 100 * MILLI);
+
+        assertThat(cost.batchMax()).isEqualTo(10);
+    }
+
+    @Test
     void batchesGrowIfTheirCostDoesNotDependOnTheirSize() {
-        cost.onBatch(10, 300 * MILLI);
+        cost.onBatch(10, 0, 300 * MILLI);
         for (int i = 0; i < 30; i++) {
-            cost.onBatch(cost.batchMax(), 300 * MILLI);
+            cost.onBatch(cost.batchMax(), 0, 300 * MILLI);
         }
 
         assertThat(cost.batchMax()).isGreaterThan(1_000);

@@ -62,6 +62,11 @@ public interface KvNode {
         return 0;
     }
 
+    /** The longest round trip to a voter; 0 if it is unknown. Internal. */
+    default long roundTripNanos() {
+        return 0;
+    }
+
     /** The node's status. The members' client addresses are those of this front end's protocol. */
     StatusReply status();
 

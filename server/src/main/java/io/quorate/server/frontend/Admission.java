@@ -65,7 +65,7 @@ record Admission(
         // A call is forwarded at most once.
         boolean mayForward = forwards && !caller.forwarded();
         KvService service =
-                mayForward ? path.forwardingFor().apply(caller, hasGivenUp) : path.local();
+                mayForward ? path.forwardingFor().apply(caller, hasGivenUp) : path.redirecting();
         return metering.ofCaller(
                 protocol,
                 caller,

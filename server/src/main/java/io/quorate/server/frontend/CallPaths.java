@@ -25,6 +25,7 @@ final class CallPaths {
      * @param forwarding forwards to the leader
      * @param merging forwards to the leader, which merges batches
      * @param forwardingFor forwards to the leader, until a caller gives up or times out
+     * @param redirecting serves a caller whose calls are not forwarded
      * @param batches serves the batches of front ends, and never forwards
      * @param dryRuns answers dry runs
      */
@@ -33,17 +34,20 @@ final class CallPaths {
             KvService forwarding,
             KvService merging,
             BiFunction<KvCaller, BooleanSupplier, KvService> forwardingFor,
+            KvService redirecting,
             KvService batches,
             KvService dryRuns) {}
 
     private final KvGroup group;
     private final NodeCalls nodeCalls;
     private final DryRuns dryRuns;
+    private final WriteAdmission writes;
 
     CallPaths(KvGroup group, NodeCalls nodeCalls, DryRuns dryRuns) {
         this.group = group;
         this.nodeCalls = nodeCalls;
         this.dryRuns = dryRuns;
+        this.writes = new WriteAdmission(group);
     }
 
     /**
@@ -59,7 +63,8 @@ final class CallPaths {
                 handlers,
                 forwarding,
                 forwarding.merging(),
-                forwarding::to,
+                (caller, hasGivenUp) -> writes.before(forwarding.to(caller, hasGivenUp)),
+                writes.before(handlers),
                 forwarding.localBatches(),
                 dryRuns.service());
     }

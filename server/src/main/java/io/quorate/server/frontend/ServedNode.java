@@ -24,6 +24,7 @@ import io.quorate.kv.protocol.meter.RequestMeter;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.runtime.support.ApplyCost;
 import io.quorate.server.access.Gate;
 import io.quorate.server.admin.Backups;
 import io.quorate.server.config.ClientProtocols;
@@ -129,6 +130,11 @@ record ServedNode(
     @Override
     public long runningCall() {
         return group.runningCall();
+    }
+
+    @Override
+    public long roundTripNanos() {
+        return ApplyCost.of(group.engine()).map(ApplyCost::roundTripNanos).orElse(0L);
     }
 
     @Override

@@ -5,15 +5,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Member;
 import io.quorate.kv.KvDatabase;
-import io.quorate.kv.KvException;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.kv.v1.WriteReply;
-import io.quorate.runtime.admission.AdmissionQueue;
-import io.quorate.runtime.admission.PendingLimit;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.clock.DeadlineGate;
 import io.quorate.server.clock.TimeCorrection;
@@ -144,12 +140,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
                         scheduler);
         this.calls =
                 new DatabaseService(
-                        clientDatabase,
-                        watches,
-                        programs::of,
-                        gate,
-                        node.readers().forQueries(),
-                        admission(node, engine));
+                        clientDatabase, watches, programs::of, gate, node.readers().forQueries());
         this.batches =
                 new BatchWrites(
                         database,
@@ -186,20 +177,6 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
                 clocks::commandMillis,
                 clocks::readMillis,
                 bytes -> node.peers().unableToReceive(bytes, engine.status().membership()));
-    }
-
-    /**
-     * The front ends' buffers bound the memory of all groups. A write that conflicts was applied
-     * too.
-     */
-    private static AdmissionQueue<WriteReply> admission(SharedParts node, ConsensusEngine engine) {
-        return new AdmissionQueue<>(
-                engine,
-                node.config().engineLimits(),
-                new PendingLimit(node.config().engineLimits()),
-                node.scheduler()::nanoTime,
-                (reply, failure) ->
-                        failure == null || Failures.unwrap(failure) instanceof KvException);
     }
 
     private static KvDatabase withFaults(SharedParts node, KvDatabase database) {

@@ -137,7 +137,7 @@ public final class StandaloneEngine implements ConsensusEngine, ApplyCost.Source
             }
             long began = System.nanoTime();
             results = machine.apply(decisions);
-            cost.onBatch(decisions.size(), System.nanoTime() - began);
+            cost.onBatch(decisions.size(), 0, System.nanoTime() - began);
             applied = position;
         } catch (RuntimeException | Error e) {
             fail(batch, e);

@@ -31,7 +31,6 @@ import io.quorate.kv.v1.ReadVersionReply;
 import io.quorate.kv.v1.ReadVersionRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
-import io.quorate.runtime.admission.AdmissionQueue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -52,7 +51,6 @@ public final class DatabaseService {
     private final Function<ProgramCall, CompletionStage<KvCommand.Run>> programs;
     private final WriteGate gate;
     private final Executor readers;
-    private final AdmissionQueue<WriteReply> admission;
 
     /**
      * Creates the handlers.
@@ -65,9 +63,7 @@ public final class DatabaseService {
             Watches watches,
             Function<ProgramCall, CompletionStage<KvCommand.Run>> programs,
             WriteGate gate,
-            Executor readers,
-            AdmissionQueue<WriteReply> admission) {
-        this.admission = admission;
+            Executor readers) {
         this.readers = readers;
         this.database = database;
         this.watches = watches;
@@ -77,7 +73,7 @@ public final class DatabaseService {
 
     /** Registers the handlers. */
     public void addTo(MethodTable table) {
-        table.onCall(KvMethod.WRITE, this::admit);
+        table.onCall(KvMethod.WRITE, this::write);
         table.onCall(KvMethod.QUERY, this::programQuery);
         table.onCall(KvMethod.READ_VERSION, this::readVersion);
         table.onCall(KvMethod.GET, request -> get(request).thenApply(DatabaseService::found));
@@ -109,13 +105,6 @@ public final class DatabaseService {
                         readers);
         stream.wake();
         return stream;
-    }
-
-    /** Sessions and dry runs never wait: front ends and health checks need them. */
-    private CompletionStage<WriteReply> admit(WriteRequest request) {
-        return request.hasOpenSession() || request.hasEndSession() || request.hasDryRun()
-                ? write(request)
-                : admission.pass(request.getSerializedSize(), () -> write(request));
     }
 
     private CompletionStage<WriteReply> write(WriteRequest request) {

@@ -30,7 +30,7 @@ class StateLockRaceTest {
                                 lock.lock();
                                 lock.unlock();
                             },
-                            () -> query.set(lock.query(() -> true)));
+                            () -> query.set(lock.query(() -> true, Runnable::run)));
                     check(Replicas.isDone(query.get()), "it has run");
                 });
         explore(
@@ -46,8 +46,8 @@ class StateLockRaceTest {
                                 isChanging.set(false);
                                 lock.unlock();
                             },
-                            () -> queries.add(lock.query(isChanging::get)),
-                            () -> queries.add(lock.query(isChanging::get)));
+                            () -> queries.add(lock.query(isChanging::get, Runnable::run)),
+                            () -> queries.add(lock.query(isChanging::get, Runnable::run)));
                     for (CompletionStage<Boolean> query : queries) {
                         check(
                                 !query.toCompletableFuture().getNow(true),

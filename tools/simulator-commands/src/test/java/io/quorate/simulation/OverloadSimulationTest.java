@@ -43,13 +43,13 @@ class OverloadSimulationTest {
                 new PlantedMistake(
                         "new commands join an overloaded queue",
                         "session/Submitter",
-                        "!backlog.admits(queue.size() + arrived.size())",
+                        "!detector.admits(queue.size() + arrived.size())",
                         "false"),
                 new PlantedMistake(
                         "a command in flight is refused",
                         "session/Submitter",
                         "Submission unsent = queue.removeLast();",
-                        "Submission unsent = queue.removeLast(); session.forEach((sent, number) -> sent.fail(PendingLimit.overloaded(backlog)));"));
+                        "Submission unsent = queue.removeLast(); session.forEach((sent, number) -> sent.fail(PendingLimit.overloaded(detector)));"));
     }
 
     @ParameterizedTest

@@ -2,7 +2,8 @@ package io.quorate.kv.etcd.store;
 
 import io.quorate.api.Burst;
 import io.quorate.api.Bytes;
-import io.quorate.api.support.Backlog;
+import io.quorate.api.support.OverloadDetector;
+import io.quorate.api.support.RateWindow;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.program.Reply;
 import io.quorate.kv.etcd.program.Request;
@@ -14,6 +15,7 @@ import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.v1.ErrorDetail;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,13 +38,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A request counts against the node's memory budget for clients until its result is complete,
  * since it stays in the queue even if its client gives up. It is dropped when its turn comes. If
- * requests keep arriving faster than they are served, the {@link Backlog} refuses the excess.
+ * requests keep arriving faster than they are served, the {@link OverloadDetector} refuses the
+ * excess.
  */
 final class RequestBatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestBatcher.class);
 
     private static final int BATCH_REQUESTS_MAX = 2_048;
+    private static final int WINDOW_REQUESTS_MIN = 64;
 
     /** The approximate heap that a job keeps alive beside its encoded request. */
     private static final int JOB_BYTES = 1 << 10;
@@ -59,7 +64,10 @@ final class RequestBatcher {
         final CompletableFuture<Result> result = new CompletableFuture<>();
         boolean goesAlone;
 
-        /** Whether an overload may refuse it: it is a client's, and was never sent. */
+        /**
+         * Whether an overload may refuse it: it is a client's new request. A job that waits has had
+         * no effect.
+         */
         boolean isRefusable;
 
         long queuedNanos;
@@ -87,9 +95,11 @@ final class RequestBatcher {
 
     /** The jobs of one call. */
     private static final class InFlight implements RequestBatch {
+        private final int sent;
         private List<Job> jobs;
 
         InFlight(List<Job> jobs) {
+            this.sent = jobs.size();
             this.jobs = jobs;
         }
 
@@ -135,7 +145,9 @@ final class RequestBatcher {
     private final Destination destination;
     private final int bytesMax;
     private final BatchPacer pacer;
-    private final Backlog backlog;
+    private final RateWindow window = new RateWindow(Duration.ofSeconds(1));
+    private final LongSupplier roundTripNanos;
+    private final OverloadDetector detector;
     private final BufferLimit.Share memory;
     private final Queue<Job> arrivals = new ConcurrentLinkedQueue<>();
 
@@ -149,7 +161,7 @@ final class RequestBatcher {
     private final Deque<Job> waiting = new ArrayDeque<>();
     private final List<InFlight> inFlight = new ArrayList<>();
 
-    /** Whether the first waiting job touches a key of a batch in flight. */
+    /** Whether the first waiting job touches a key of a batch in flight, or the window is full. */
     private boolean isHeldBack;
 
     /**
@@ -166,11 +178,13 @@ final class RequestBatcher {
             int bytesMax,
             BufferLimit buffers,
             Destination destination,
-            BooleanSupplier mayOverlap) {
+            BooleanSupplier mayOverlap,
+            LongSupplier roundTripNanos) {
+        this.roundTripNanos = roundTripNanos;
         this.loop = loop;
         this.destination = destination;
         this.bytesMax = bytesMax;
-        this.backlog = new Backlog(ProgramCalls.TIMEOUT, loop::nanoTime);
+        this.detector = new OverloadDetector(ProgramCalls.TIMEOUT, loop::nanoTime);
         this.pacer = new BatchPacer(loop, this::send, mayOverlap);
         // The eviction callback does nothing: a queued request never waits for its client, so no
         // client can stall this memory.
@@ -232,7 +246,7 @@ final class RequestBatcher {
         long now = loop.nanoTime();
         for (Job job = arrivals.poll(); job != null; job = arrivals.poll()) {
             job.queuedNanos = now;
-            if (!job.isRefusable || backlog.admits(waiting.size())) {
+            if (!job.isRefusable || detector.admits(waiting.size())) {
                 waiting.add(job);
             } else {
                 job.fail(EtcdException.tooManyRequests());
@@ -262,7 +276,10 @@ final class RequestBatcher {
         inFlight.forEach(batch -> batch.jobs.forEach(job -> taken.add(job.scope)));
         List<Job> batch = new ArrayList<>();
         long bytes = 0;
+        window.extendBy(3 * roundTripNanos.getAsLong());
+        long now = loop.nanoTime();
         while (!waiting.isEmpty()
+                && window.hasRoom(WINDOW_REQUESTS_MIN, now)
                 && (inFlight.isEmpty() || !taken.meets(waiting.getFirst().scope))) {
             bytes += waiting.getFirst().request.size();
             if (!batch.isEmpty()
@@ -271,7 +288,7 @@ final class RequestBatcher {
                             || bytes > bytesMax)) {
                 break;
             }
-            waiting.getFirst().isRefusable = false;
+            window.onSent(1);
             batch.add(waiting.removeFirst());
         }
         return batch;
@@ -280,6 +297,9 @@ final class RequestBatcher {
     private void finish(InFlight call, Reply reply, @Nullable Throwable failure) {
         List<Job> batch = call.jobs;
         inFlight.remove(call);
+        int served = failure == null ? reply.results().size() : 0;
+        window.onSucceeded(served, loop.nanoTime());
+        window.onFailed(call.sent - served);
         isHeldBack = false;
         takeArrivals();
         expected = waiting.size() + batch.size();
@@ -309,7 +329,7 @@ final class RequestBatcher {
         long now = loop.nanoTime();
         long waited = waiting.isEmpty() ? 0 : now - waiting.getFirst().queuedNanos;
         Deque<Job> kept = new ArrayDeque<>(0);
-        for (int left = backlog.onSucceeded(succeeded, waiting.size(), waited, now);
+        for (int left = detector.onSucceeded(succeeded, waiting.size(), waited, now);
                 left > 0;
                 left--) {
             Job newest = waiting.removeLast();

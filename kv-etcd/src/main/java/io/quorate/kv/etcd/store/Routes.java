@@ -181,7 +181,8 @@ final class Routes {
             CallLoop loop, RequestBatcher.Destination destination, BooleanSupplier mayOverlap) {
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
         RequestBatcher batcher =
-                new RequestBatcher(loop, bytesMax, buffers, destination, mayOverlap);
+                new RequestBatcher(
+                        loop, bytesMax, buffers, destination, mayOverlap, node::roundTripNanos);
         all.add(batcher);
         return batcher;
     }

@@ -62,7 +62,8 @@ class FailuresTest {
                         1_000,
                         new BufferLimit(1 << 20, System::nanoTime),
                         requests -> CompletableFuture.supplyAsync(this::fail, loop),
-                        () -> false);
+                        () -> false,
+                        () -> 0);
 
         assertThat(batcher.submit(new Request.AwaitDeletion())).failsWithin(TIMEOUT);
         assertThat(handled).succeedsWithin(TIMEOUT).isSameAs(error);

@@ -23,8 +23,8 @@ class AdmissionQueueRaceTest {
     @RaceTest(
             @Planted(
                     in = AdmissionQueue.class,
-                    right = "private synchronized @Nullable Attempt<T> takeNext",
-                    wrong = "private @Nullable Attempt<T> takeNext"))
+                    right = "private synchronized @Nullable Attempt takeNext",
+                    wrong = "private @Nullable Attempt takeNext"))
     void everyWaitingAttemptBegins() {
         explore(
                 60,

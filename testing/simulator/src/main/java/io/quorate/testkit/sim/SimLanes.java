@@ -3,6 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.runtime.host.Lanes;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.LongConsumer;
 
 /**
  * The serial executors of one process. They run in virtual time, measured by the node's own clock.
@@ -52,8 +53,9 @@ final class SimLanes implements Lanes {
     }
 
     @Override
-    public void applyBatch(int commands, Runnable task) {
-        apply.submit(task, commands * world.commandNanos + process.computer().hangNanos());
+    public void applyBatch(int commands, LongConsumer task) {
+        long cost = commands * world.commandNanos;
+        apply.submit(() -> task.accept(nanoTime() - cost), cost + process.computer().hangNanos());
     }
 
     @Override

@@ -94,7 +94,8 @@ class RequestBatcherRaceTest {
                         1 << 10,
                         buffers,
                         batch -> CompletableFuture.supplyAsync(() -> reply(batch), loop),
-                        () -> false);
+                        () -> false,
+                        () -> 0);
 
         Reply reply(RequestBatch batch) {
             List<Result> results = new ArrayList<>();

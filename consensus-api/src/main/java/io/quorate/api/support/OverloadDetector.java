@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
  * are about to time out. It is judged only when calls succeed, so an outage is no overload either.
  *
  * <p>An overloaded queue holds just enough to keep its server busy, until it has refused nothing
- * for a while.
+ * for a while, or has run dry.
  */
-public final class Backlog {
+public final class OverloadDetector {
 
     /** A little more than the second of work that a burst may bring. */
     private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_250);
@@ -29,12 +29,23 @@ public final class Backlog {
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
     private static final long CALM_NANOS = TimeUnit.MILLISECONDS.toNanos(1_800);
+    private static final long DRAINED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final double OVERLOADED_SECONDS_OF_WORK = 0.2;
     private static final int OVERLOADED_LENGTH_MIN = 2;
 
     private final LongSupplier nanoTime;
     private final long waitNanosMax;
     private final RecentSum perSecond = new RecentSum(Duration.ofSeconds(1));
+
+    private long succeededNanos;
+
+    /** When calls began to succeed again after a pause. */
+    private long resumedNanos;
+
+    /** Whether the queue was empty at the last success, and since when it has been. */
+    private boolean isDrained;
+
+    private long drainedNanos;
 
     private int steps;
     private long steppedNanos;
@@ -48,10 +59,12 @@ public final class Backlog {
     /**
      * @param timeout that of the calls, from their arrival
      */
-    public Backlog(Duration timeout, LongSupplier nanoTime) {
+    public OverloadDetector(Duration timeout, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.waitNanosMax = (long) (TIMEOUT_SHARE_MAX * timeout.toNanos());
         this.steppedNanos = nanoTime.getAsLong();
+        this.succeededNanos = steppedNanos;
+        this.resumedNanos = steppedNanos;
     }
 
     /** Whether a new call may join a queue of this length. */
@@ -60,8 +73,11 @@ public final class Backlog {
             return true;
         }
         long now = nanoTime.getAsLong();
-        isOverloaded = now - refusedNanos < CALM_NANOS;
+        isOverloaded =
+                now - refusedNanos < CALM_NANOS
+                        && !(isDrained && now - drainedNanos >= DRAINED_NANOS);
         refusedNanos = now;
+        isDrained = false;
         return !isOverloaded;
     }
 
@@ -78,13 +94,15 @@ public final class Backlog {
      */
     public int onSucceeded(int count, int length, long waitedNanos, long nowNanos) {
         perSecond.add(count, nowNanos);
+        recordTimes(length, nowNanos);
         lengthMax =
                 Math.max(
                         OVERLOADED_LENGTH_MIN,
                         (int) (OVERLOADED_SECONDS_OF_WORK * perSecond.get(nowNanos)));
         boolean isGrowing = takesStep(length, nowNanos) && steps >= GROWTH_STEPS;
         boolean waitsTooLong =
-                waitedNanos > waitNanosMax || (isGrowing && waitedNanos > LONG_WAIT_NANOS);
+                (waitedNanos > waitNanosMax && nowNanos - resumedNanos > waitNanosMax / 4)
+                        || (isGrowing && waitedNanos > LONG_WAIT_NANOS);
         if (!waitsTooLong || length <= lengthMax) {
             return 0;
         }
@@ -92,6 +110,17 @@ public final class Backlog {
         refusedNanos = nowNanos;
         forgetGrowth(0);
         return length - lengthMax;
+    }
+
+    private void recordTimes(int length, long nowNanos) {
+        if (nowNanos - succeededNanos > waitNanosMax / 2) {
+            resumedNanos = nowNanos;
+        }
+        succeededNanos = nowNanos;
+        if (!isDrained) {
+            drainedNanos = nowNanos;
+        }
+        isDrained = length == 0;
     }
 
     /** Follows the length, and returns whether it has grown by another step. */

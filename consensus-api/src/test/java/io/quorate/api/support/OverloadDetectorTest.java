@@ -10,10 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A queue before a server that takes ten calls in each step of 10 ms. */
-class BacklogTest {
+class OverloadDetectorTest {
 
     private long now;
-    private final Backlog backlog = new Backlog(Duration.ofSeconds(10), () -> now);
+    private final OverloadDetector detector =
+            new OverloadDetector(Duration.ofSeconds(10), () -> now);
     private final Deque<Long> queue = new ArrayDeque<>();
     private int capacity = 10;
     private int served;
@@ -21,7 +22,7 @@ class BacklogTest {
 
     private void arrive(int calls) {
         for (int i = 0; i < calls; i++) {
-            if (backlog.admits(queue.size())) {
+            if (detector.admits(queue.size())) {
                 queue.add(now);
             } else {
                 refused++;
@@ -39,7 +40,7 @@ class BacklogTest {
                 served++;
             }
             long waited = queue.isEmpty() ? 0 : now - queue.getFirst();
-            int excess = count == 0 ? 0 : backlog.onSucceeded(count, queue.size(), waited, now);
+            int excess = count == 0 ? 0 : detector.onSucceeded(count, queue.size(), waited, now);
             for (int i = 0; i < excess; i++) {
                 queue.removeLast();
                 refused++;
@@ -72,6 +73,30 @@ class BacklogTest {
     void aLongQueueThatDoesNotGrowIsServed() {
         arrive(5_000);
         run(60, 10);
+
+        assertThat(refused).isZero();
+    }
+
+    @Test
+    void burstsThatFitDoNotProlongAnOverload() {
+        run(5, 100);
+        run(1, 0);
+        refused = 0;
+
+        for (int i = 0; i < 5; i++) {
+            arrive(700);
+            run(1, 0);
+        }
+
+        assertThat(refused).isZero();
+    }
+
+    @Test
+    void anOutageOfNearlyTheTimeoutRefusesNothing() {
+        capacity = 0;
+        run(9, 1);
+        capacity = 10;
+        run(2, 1);
 
         assertThat(refused).isZero();
     }
