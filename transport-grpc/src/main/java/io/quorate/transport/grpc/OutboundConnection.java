@@ -24,6 +24,8 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,9 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
      * ping in every interval, pings would make up a quarter of an idle node's messages.
      */
     private static final int INTERVALS_PER_PING = 4;
+
+    /** The reason that a Thrift peer puts into a GOAWAY frame, which gRPC quotes in its status. */
+    private static final Pattern WRONG_TRANSPORT = Pattern.compile("wrong transport: .*");
 
     private final StreamOutbound owner;
     private final Link link;
@@ -295,6 +300,10 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     }
 
     private String describe(Status status) {
+        Matcher mismatch = WRONG_TRANSPORT.matcher(String.valueOf(status.getDescription()));
+        if (mismatch.find()) {
+            return "cannot reach " + link.address() + ": " + Greeting.printable(mismatch.group());
+        }
         Throwable cause = status.getCause();
         if (cause == null) {
             return "node "

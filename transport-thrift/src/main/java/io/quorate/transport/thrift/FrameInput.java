@@ -17,6 +17,14 @@ final class FrameInput {
         this.in = new DataInputStream(new BufferedInputStream(in));
     }
 
+    /** Waits for the next four bytes, and leaves them unread. */
+    int peek() throws IOException {
+        in.mark(Integer.BYTES);
+        int bytes = in.readInt();
+        in.reset();
+        return bytes;
+    }
+
     /**
      * Waits for the next frame.
      *

@@ -50,6 +50,7 @@ final class OutboundConnection implements SocketProtocol.Connection {
     public SocketProtocol.HandshakeResponse handshake(Greeting greeting) throws IOException {
         try {
             peer.send_hello(GreetingCodec.encode(greeting, channel));
+            GrpcPeer.refuseServer(framed.input().peek());
             TProtocol in = framed.readSmallFrame();
             TMessage message = in.readMessageBegin();
             if (message.type != TMessageType.REPLY || !message.name.equals("hello")) {

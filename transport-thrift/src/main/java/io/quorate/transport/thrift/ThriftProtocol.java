@@ -74,7 +74,9 @@ final class ThriftProtocol implements SocketProtocol {
     @Override
     public void serve(Socket socket, Runnable onAdmitted) throws IOException {
         try {
-            FramedSocket framed = new FramedSocket(tls == null ? socket : tls.server(socket));
+            Socket layered = tls == null ? socket : tls.server(socket);
+            FramedSocket framed = new FramedSocket(layered);
+            GrpcPeer.refuseCaller(framed.input().peek(), layered);
             new InboundConnection(socket, framed, inbound, keepalives).serve(onAdmitted);
         } catch (TException e) {
             throw new IOException(e);

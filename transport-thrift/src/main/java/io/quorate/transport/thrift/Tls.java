@@ -30,6 +30,9 @@ final class Tls {
 
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
+    /** For ALPN. Without h2, gRPC hangs up before {@link GrpcPeer} can recognize it. */
+    private static final String[] APPLICATION_PROTOCOLS = {"quorate-thrift", "h2"};
+
     private final boolean checksHostName;
     private final AtomicReference<@Nullable SSLContext> context = new AtomicReference<>();
     private final TlsReload reload;
@@ -53,6 +56,7 @@ final class Tls {
         socket.setUseClientMode(true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setProtocols(PROTOCOLS);
+        parameters.setApplicationProtocols(APPLICATION_PROTOCOLS);
         if (checksHostName) {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
@@ -67,6 +71,7 @@ final class Tls {
         socket.setUseClientMode(false);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setProtocols(PROTOCOLS);
+        parameters.setApplicationProtocols(APPLICATION_PROTOCOLS);
         parameters.setNeedClientAuth(true);
         socket.setSSLParameters(parameters);
         return socket;
