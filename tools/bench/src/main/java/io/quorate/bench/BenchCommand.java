@@ -4,6 +4,8 @@ import io.quorate.bench.command.BenchmarkRun;
 import io.quorate.bench.counter.CounterCommand;
 import io.quorate.bench.engine.EngineBenchmark;
 import io.quorate.bench.engine.EngineOptions;
+import io.quorate.bench.engine.OverloadOptions;
+import io.quorate.bench.engine.OverloadReport;
 import io.quorate.bench.failover.FailoverCommand;
 import io.quorate.bench.groups.GroupsCommand;
 import io.quorate.bench.server.ServerCommand;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Mixin;
             "  quorate bench --engines raft --outstanding 256 --writes propose,submit,forward",
             "  quorate bench --engines mock --rates 1000,5000 --json out.json",
             "  quorate bench --engines raft,paxos --storage wal --processes --report out.html",
+            "  quorate bench --engines raft --overload 1 --seconds 15 --rounds 1 --plot out.svg",
             "  quorate bench server",
             "  quorate bench transport",
             "  quorate bench failover",
@@ -52,10 +55,19 @@ import picocli.CommandLine.Mixin;
 final class BenchCommand implements Callable<Integer> {
 
     @Mixin private EngineOptions options = new EngineOptions();
+    @Mixin private OverloadOptions overload = new OverloadOptions();
     @Mixin private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {
+        if (overload.isSelected()) {
+            return run.call(
+                    null,
+                    () -> overload.check(options, run.given()),
+                    progress -> overload.run(options, progress),
+                    OverloadReport::print);
+        }
+        run.given().refuse("needs --overload", "--plot");
         return run.call(
                 "engines",
                 options::check,

@@ -24,6 +24,11 @@ class InvalidOptionsTest {
             --outstanding=4,4|--outstanding has a value twice: [4, 4]
             --sizes=1048576|--outstanding 256 times --sizes 1048576 is more than 67108864 bytes
             --dir=missing|--dir missing is not a writable folder
+            --plot=a.svg|--plot needs --overload
+            --overload=0|--overload must be between 0.1 and 100 ms
+            --overload=1 --plot=.|. is a folder
+            --overload=1 --rates=5|--rates does not go with --overload
+            --overload=1 --writes=propose|--overload needs --writes submit or forward
             failover --engines=,|--engines has no value
             failover --engines=a,a|--engines has a value twice: [a, a]
             failover --transports=,|--transports has no value

@@ -40,8 +40,16 @@ public final class EngineBenchmark {
     private static ClusterBenchmark.Subject start(
             EngineOptions options, Combination parts, Closer closer)
             throws IOException, InterruptedException {
+        Cluster<Replica> cluster = startCluster(options, parts, Duration.ZERO, closer);
+        return new ClusterBenchmark.Subject(
+                cluster, workload -> new ReplicaTarget(cluster, workload));
+    }
+
+    static Cluster<Replica> startCluster(
+            EngineOptions options, Combination parts, Duration applyCost, Closer closer)
+            throws IOException, InterruptedException {
         Path folder = TemporaryFolder.create(options.directory(), closer);
-        ReplicaConfig config = ReplicaConfig.of(parts, folder, options.nodes);
+        ReplicaConfig config = ReplicaConfig.of(parts, folder, options.nodes, applyCost);
         List<Replica> replicas = new ArrayList<>();
         for (Member member : config.members()) {
             replicas.add(
@@ -52,15 +60,14 @@ public final class EngineBenchmark {
         Duration timeout = options.isInProcess() ? IN_PROCESS_TIMEOUT : CHILD_JVM_TIMEOUT;
         Cluster<Replica> cluster = new Cluster<>(parts.toString(), replicas, timeout);
         cluster.start();
-        return new ClusterBenchmark.Subject(
-                cluster, workload -> new ReplicaTarget(cluster, workload));
+        return cluster;
     }
 
     /**
      * Sends every operation to one replica: the leader or a follower. After a failure, it chooses
      * the replica again.
      */
-    private static final class ReplicaTarget extends WorkloadTarget {
+    static final class ReplicaTarget extends WorkloadTarget {
         private final Cluster<Replica> cluster;
         private final Bytes command;
         private final @Nullable Write write;

@@ -8,6 +8,7 @@ import io.quorate.bench.throughput.ClusterOptions;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.bench.throughput.Workload;
 import io.quorate.bench.throughput.Write;
+import io.quorate.cli.command.GivenOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,6 +129,25 @@ public final class EngineOptions extends ClusterOptions {
                     Providers.transports().named(name).crossesProcesses() || !processes,
                     "--transports " + name + " does not cross processes, which --processes needs");
         }
+    }
+
+    /**
+     * Like {@link #check}, for {@code --overload}. Each workload is then the warm-up of a curve.
+     */
+    void checkOverload(GivenOptions given) {
+        given.refuse(
+                "does not go with --overload",
+                "--outstanding",
+                "--rates",
+                "--reads",
+                "--confidence");
+        outstanding = List.of(OverloadBenchmark.WARM_UP_OUTSTANDING);
+        if (!given.has("--writes")) {
+            writes = List.of(Write.SUBMIT);
+        }
+        Checks.require(
+                !writes.contains(Write.PROPOSE), "--overload needs --writes submit or forward");
+        check();
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.quorate.bench.engine;
 import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.Providers;
@@ -15,6 +17,7 @@ import io.quorate.bench.cluster.NodeStatus;
 import io.quorate.bench.load.Outcome;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** A replica in this JVM. */
 record LocalReplica(NodeId id, io.quorate.api.Replica replica) implements Replica {
@@ -35,7 +38,7 @@ record LocalReplica(NodeId id, io.quorate.api.Replica replica) implements Replic
                 new LocalReplica(
                         id,
                         io.quorate.api.Replica.builder(
-                                        id, config.members(), folder, new EchoMachine())
+                                        id, config.members(), folder, config.newStateMachine())
                                 .cluster(config.cluster())
                                 .engine(config.engine())
                                 .transport(config.transport())
@@ -67,9 +70,7 @@ record LocalReplica(NodeId id, io.quorate.api.Replica replica) implements Replic
                 .whenComplete(
                         (result, failure) ->
                                 outcome.complete(
-                                        failure == null
-                                                ? Outcome.DONE
-                                                : Outcome.unknown(failure.toString())));
+                                        failure == null ? Outcome.DONE : outcome(failure)));
         return outcome;
     }
 
@@ -80,6 +81,14 @@ record LocalReplica(NodeId id, io.quorate.api.Replica replica) implements Replic
                 .read(ReadMode.LINEARIZABLE)
                 .thenAccept(result -> outcome.complete(outcome(result)));
         return outcome;
+    }
+
+    static Outcome outcome(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof ConsensusException e
+                        && e.error() instanceof ConsensusError.Overloaded
+                ? Outcome.refused(failure.toString())
+                : Outcome.unknown(failure.toString());
     }
 
     private static Outcome outcome(ProposalResult result) {

@@ -14,7 +14,10 @@ interface Replica extends ClusterNode {
     /** Proposes a command. Completes when this replica has applied it. */
     CompletableFuture<Outcome> propose(Bytes command);
 
-    /** Submits a command. Completes with its result from the leader. */
+    /**
+     * Submits a command. Completes with its result from the leader. Only {@code Overloaded} counts
+     * as refused.
+     */
     CompletableFuture<Outcome> submit(Bytes command);
 
     /** Requests a linearizable read. Completes when this replica could serve it. */

@@ -3,10 +3,12 @@ package io.quorate.bench.engine;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
+import io.quorate.api.StateMachine;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
  * its cluster.
  *
  * @param directory the folder in which each replica's storage has a subfolder
+ * @param applyCost how long the state machine takes for each command
  * @param addresses the address of each replica, beginning with node 1
  */
 record ReplicaConfig(
@@ -25,12 +28,14 @@ record ReplicaConfig(
         String storage,
         String cluster,
         Path directory,
+        Duration applyCost,
         List<String> addresses) {
 
-    private static final int FIRST_ADDRESS_ARGUMENT = 5;
+    private static final int FIRST_ADDRESS_ARGUMENT = 6;
 
     /** The config of a new cluster with a unique name, at unused addresses. */
-    static ReplicaConfig of(Combination parts, Path directory, int size) throws IOException {
+    static ReplicaConfig of(Combination parts, Path directory, int size, Duration applyCost)
+            throws IOException {
         String cluster = "bench-" + UUID.randomUUID();
         List<String> addresses =
                 Providers.transports().named(parts.transport()).crossesProcesses()
@@ -39,13 +44,25 @@ record ReplicaConfig(
                                 .mapToObj(id -> cluster + "/" + id)
                                 .toList();
         return new ReplicaConfig(
-                parts.engine(), parts.transport(), parts.storage(), cluster, directory, addresses);
+                parts.engine(),
+                parts.transport(),
+                parts.storage(),
+                cluster,
+                directory,
+                applyCost,
+                addresses);
     }
 
     /** The config as command-line arguments, which {@link #parse} reads. */
     List<String> arguments() {
         return Stream.concat(
-                        Stream.of(engine, transport, storage, cluster, directory.toString()),
+                        Stream.of(
+                                engine,
+                                transport,
+                                storage,
+                                cluster,
+                                directory.toString(),
+                                applyCost.toString()),
                         addresses.stream())
                 .toList();
     }
@@ -57,7 +74,12 @@ record ReplicaConfig(
                 arguments.get(2),
                 arguments.get(3),
                 Path.of(arguments.get(4)),
+                Duration.parse(arguments.get(5)),
                 arguments.subList(FIRST_ADDRESS_ARGUMENT, arguments.size()));
+    }
+
+    StateMachine newStateMachine() {
+        return applyCost.isZero() ? new EchoMachine() : new SlowMachine(applyCost);
     }
 
     List<Member> members() {

@@ -5,7 +5,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,7 +184,7 @@ public final class Load implements AutoCloseable {
             if (i % UNFLUSHED_MAX == 0 || due - System.nanoTime() > 0) {
                 target.flush();
             }
-            parkUntil(due);
+            Threads.parkUntil(due);
             if (due - checked > READY_CHECK_NANOS && outcomes.failures() > failures) {
                 checked = due;
                 failures = outcomes.failures();
@@ -198,13 +197,6 @@ public final class Load implements AutoCloseable {
                 call = idle.take();
             }
             call.begin(due);
-        }
-    }
-
-    /** Parks, because {@code Thread.sleep} rounds to milliseconds. */
-    private static void parkUntil(long nanos) {
-        while (nanos - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(nanos - System.nanoTime());
         }
     }
 

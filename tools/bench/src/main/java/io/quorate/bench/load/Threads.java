@@ -1,6 +1,7 @@
 package io.quorate.bench.load;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import java.util.concurrent.locks.LockSupport;
 
 /** Starts the benchmarks' threads. They are daemons, so none keeps the process alive. */
 public final class Threads {
@@ -16,5 +17,12 @@ public final class Threads {
                         .newThread(task);
         thread.start();
         return thread;
+    }
+
+    /** Parks, because {@code Thread.sleep} rounds to milliseconds. */
+    public static void parkUntil(long nanos) {
+        while (nanos - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(nanos - System.nanoTime());
+        }
     }
 }

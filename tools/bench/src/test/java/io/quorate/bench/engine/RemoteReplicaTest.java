@@ -26,7 +26,8 @@ class RemoteReplicaTest {
 
     private Cluster<Replica> cluster(String engine, Closer closer) throws IOException {
         ReplicaConfig config =
-                ReplicaConfig.of(new Combination(engine, "grpc", "memory", 1), folder, 1);
+                ReplicaConfig.of(
+                        new Combination(engine, "grpc", "memory", 1), folder, 1, Duration.ZERO);
         return new Cluster<>(
                 "test",
                 List.of(new RemoteReplica(config, NodeId.of(1), closer)),
