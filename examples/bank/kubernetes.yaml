@@ -47,6 +47,8 @@ spec:
                 configMapKeyRef: {name: bank, key: members}
             - {name: QUORATE_DIRECTORY, value: /data/quorate}
             - {name: QUORATE_ADMIN_LISTEN, value: "127.0.0.1:7200"}
+            # No TLS: whoever reaches port 7100 can read and change the accounts.
+            - {name: QUORATE_TRANSPORTS_GRPC_INSECURE, value: "true"}
             - {name: SERVER_ADDRESS, value: 0.0.0.0}
             - {name: SERVER_PORT, value: "8080"}
           # The start includes fetching a snapshot, when the pod replaces a lost one.

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * List<Member> nodes = Member.voters("host1:7100", "host2:7100", "host3:7100");
- * try (ReplicaNode node = ReplicaNode.builder(NodeId.of(1), nodes, Path.of("data")).start()) {
+ * try (ReplicaNode node =
+ *         ReplicaNode.builder(NodeId.of(1), nodes, Path.of("data"))
+ *                 .transport("grpc", Map.of("insecure", "true")) // no TLS: trusted networks only
+ *                 .start()) {
  *     Replica shard = node.add(7, nodes, counter);
  *     Bytes result = shard.submit(Bytes.utf8("add 1")).toCompletableFuture().join();
  * }

@@ -90,7 +90,7 @@ final class BankInstance {
     }
 
     void start() throws IOException {
-        command.environment().putAll(pods.environment(node, volume));
+        command.environment().putAll(pods.localEnvironment(node, volume));
         process = command.start();
     }
 

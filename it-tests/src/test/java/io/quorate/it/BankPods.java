@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /**
  * Stands in for Kubernetes: it gives local processes the environment that the bank's manifest gives
- * its pods, and runs the commands of the guide, with all addresses moved to loopback.
+ * its pods, and runs the commands of the guide on loopback.
  */
 final class BankPods {
 
@@ -83,15 +83,22 @@ final class BankPods {
                             ? at(variable, "value").getAsString()
                             : source.toString().contains("pod-index") ? "" + pod : members;
             environment.put(
-                    at(variable, "name").getAsString(),
-                    local(
-                            switch (value) {
-                                case "0.0.0.0" -> "127.0.0.1";
-                                case "8080" -> "" + httpPort(pod);
-                                case "127.0.0.1:7200" -> "127.0.0.1:" + adminPort(pod);
-                                default -> value.replace("/data", volume.toString());
-                            }));
+                    at(variable, "name").getAsString(), value.replace("/data", volume.toString()));
         }
+        return environment;
+    }
+
+    /** The {@link #environment} with its addresses moved to free ports on loopback. */
+    Map<String, String> localEnvironment(int pod, Path volume) {
+        Map<String, String> environment = environment(pod, volume);
+        environment.replaceAll(
+                (name, value) ->
+                        switch (value) {
+                            case "0.0.0.0" -> "127.0.0.1";
+                            case "8080" -> "" + httpPort(pod);
+                            case "127.0.0.1:7200" -> "127.0.0.1:" + adminPort(pod);
+                            default -> local(value);
+                        });
         return environment;
     }
 

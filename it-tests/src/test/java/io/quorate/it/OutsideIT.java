@@ -1,12 +1,14 @@
 package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +51,17 @@ class OutsideIT {
         assertThat(built).contains("BUILD SUCCESS");
         assertThat(testsRun(built)).as(built).hasSizeGreaterThan(3).doesNotContain(0);
         assertThat(counted("5\n7\n")).contains("node 1 leads").contains("\n12\n");
+        assumingThat(NetworkNamespace.isAvailable(), this::assertCounterStartsBeyondLoopback);
+    }
+
+    private void assertCounterStartsBeyondLoopback() throws IOException {
+        String arguments =
+                "-cp target/classes:target/dependency/* com.example.counter.CounterMain 1 n1 host1:7001";
+        try (NetworkNamespace network = new NetworkNamespace(directory)) {
+            Process counter =
+                    network.java(directory.resolve("counter"), Map.of(), arguments.split(" ", -1));
+            network.awaitOutput(counter, "node 1 leads");
+        }
     }
 
     /** Each goal by its version here: a Maven of another version has others by itself. */

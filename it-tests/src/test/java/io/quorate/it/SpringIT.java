@@ -1,6 +1,7 @@
 package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import io.quorate.it.BankClients.Answered;
 import java.io.IOException;
@@ -48,6 +49,7 @@ class SpringIT {
     void everyTransferHappensOnceWhileLeadersDieAndEnginesAndMembersChange() throws Exception {
         build();
         BankPods pods = new BankPods();
+        assumingThat(NetworkNamespace.isAvailable(), () -> assertStartsAtItsOwnAddress(pods));
         grow(pods);
         List<Answered> answers;
         try (BankClients clients = new BankClients(instances)) {
@@ -114,6 +116,14 @@ class SpringIT {
         maven.add("package");
         assertThat(OutsideProjects.run(directory, "", maven))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
+    private void assertStartsAtItsOwnAddress(BankPods pods) throws IOException {
+        try (NetworkNamespace network = new NetworkNamespace(directory)) {
+            Map<String, String> environment = pods.environment(1, directory.resolve("volume"));
+            Process pod = network.java(directory, environment, "-jar", "boot4/target/bank-1.jar");
+            network.awaitOutput(pod, "Started BankApplication");
+        }
     }
 
     private void grow(BankPods pods) throws IOException, InterruptedException {

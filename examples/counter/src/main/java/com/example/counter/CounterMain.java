@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Scanner;
 
 /** Runs one replica of a counter, and adds each number of the standard input to it. */
@@ -30,7 +31,7 @@ public final class CounterMain {
                 Replica.builder(self, members, folder, counter)
                         .founding(FoundingRule.ALL)
                         .engine("paxos")
-                        .transport("thrift")
+                        .transport("thrift", Map.of("insecure", "true")) // no TLS
                         .start()) {
             System.out.println("node " + replica.awaitLeader(Duration.ofSeconds(30)) + " leads");
             TypedReplica<Long, Long> typed = replica.typed(counter);

@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +36,7 @@ class AdminPortTest {
         Replica replica =
                 Replica.builder(self, members, folder, counter)
                         .engine("paxos")
-                        .transport("thrift")
+                        .transport("thrift", Map.of("insecure", "true")) // no TLS
                         .admin(adminAddress) // such as 127.0.0.1:7200
                         .start();
 

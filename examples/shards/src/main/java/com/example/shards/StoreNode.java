@@ -39,7 +39,8 @@ final class StoreNode implements AutoCloseable {
     StoreNode(NodeId id, List<Member> nodes, Path folder) {
         this.self = nodes.get(id.value() - 1);
         this.nodes = nodes;
-        this.node = ReplicaNode.builder(id, nodes, folder).start();
+        Map<String, String> network = Map.of("insecure", "true"); // no TLS
+        this.node = ReplicaNode.builder(id, nodes, folder).transport("thrift", network).start();
         for (int shard : node.groups()) {
             Shard state = new Shard();
             shards.put(shard, new Open(state, node.open(shard, state).typed(state)));
