@@ -955,6 +955,8 @@
                     <dependency>org.junit.jupiter:junit-jupiter</dependency>
                     <dependency>net.jqwik:jqwik</dependency>
                     <dependency>io.quorate:kv-client</dependency>
+                    <!-- A module-info.java requires it on behalf of gRPC. -->
+                    <dependency>com.google.guava:guava</dependency>
                     <!-- The compiler needs the superclass of a class of gRPC. -->
                     <dependency>io.netty:netty-codec-http2</dependency>
                     <dependency>io.netty:netty-transport-native-unix-common</dependency>

@@ -17,6 +17,10 @@ module io.quorate.transport.grpc {
     requires org.slf4j;
     requires static transitive org.jspecify;
 
+    // gRPC's jars are automatic modules, which cannot declare that they need these.
+    requires com.google.common;
+    requires io.netty.codec.http2;
+
     exports io.quorate.transport.grpc;
 
     provides io.quorate.api.TransportProvider with

@@ -155,7 +155,14 @@ public final class Providers<P extends Provider> {
     public P named(String name) {
         P provider = find(name).orElse(null);
         if (provider == null) {
-            throw invalid("unknown " + kind + " '" + name + "'; on the class path: " + described());
+            throw invalid(
+                    "unknown "
+                            + kind
+                            + " '"
+                            + name
+                            + "'; on the class path: "
+                            + described()
+                            + fatJarHint());
         }
         return provider;
     }
@@ -163,6 +170,18 @@ public final class Providers<P extends Provider> {
     private String described() {
         List<String> names = new ArrayList<>(byName.keySet());
         return names.isEmpty() ? "none" : names.stream().collect(Collectors.joining(", "));
+    }
+
+    /** By default, a fat jar keeps only one module's service file of each name. */
+    private String fatJarHint() {
+        return byName.values().stream().map(Object::getClass).anyMatch(Providers::isMergedWithApi)
+                ? "; if this fat jar has its module, merge the files in META-INF/services, as Maven Shade's ServicesResourceTransformer does"
+                : "";
+    }
+
+    private static boolean isMergedWithApi(Class<?> type) {
+        return !type.getPackageName().equals(Providers.class.getPackageName())
+                && type.getProtectionDomain().equals(Providers.class.getProtectionDomain());
     }
 
     private static ConsensusException invalid(String message) {

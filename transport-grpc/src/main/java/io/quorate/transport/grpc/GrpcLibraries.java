@@ -1,5 +1,7 @@
 package io.quorate.transport.grpc;
 
+import io.grpc.LoadBalancerProvider;
+import io.grpc.LoadBalancerRegistry;
 import io.grpc.StatusOr;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
@@ -78,6 +80,30 @@ final class GrpcLibraries {
     private static Optional<SettingProblem> tlsProblem() {
         return NETTY_FOR_TLS.problem(
                 PART + " with TLS", () -> GrpcSslContexts.configure(SslContextBuilder.forClient()));
+    }
+
+    /**
+     * Registers the load balancer that every channel needs. Three jars of gRPC have a service file
+     * of the same name, and a fat jar that keeps only one of them may not list it.
+     */
+    static void registerPickFirst() {
+        LoadBalancerRegistry registry = LoadBalancerRegistry.getDefaultRegistry();
+        if (registry.getProvider("pick_first") != null) {
+            return;
+        }
+        try {
+            registry.register(
+                    Class.forName("io.grpc.internal.PickFirstLoadBalancerProvider")
+                            .asSubclass(LoadBalancerProvider.class)
+                            .getConstructor()
+                            .newInstance());
+        } catch (ReflectiveOperationException e) {
+            throw new ConsensusException(
+                    new ConsensusError.Invalid(
+                            PART
+                                    + " lacks gRPC's load balancer pick_first; keep all classes of grpc-core in a fat jar, and merge the files in META-INF/services"),
+                    e);
+        }
     }
 
     /** Only warns, since many mixtures work. */

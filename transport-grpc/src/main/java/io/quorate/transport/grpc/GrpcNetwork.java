@@ -33,6 +33,7 @@ final class GrpcNetwork implements Network {
     public Running start(HostPort address, Inbound inbound) {
         GrpcLibraries.warnIfMixed();
         try {
+            GrpcLibraries.registerPickFirst();
             return listen(address, inbound);
         } catch (LinkageError e) {
             throw GrpcLibraries.mismatch(e);
