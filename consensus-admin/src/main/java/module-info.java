@@ -18,6 +18,9 @@ module io.quorate.admin {
     requires org.slf4j;
     requires static transitive org.jspecify;
 
+    // gRPC's jars are automatic modules, which cannot declare that they need this.
+    requires io.netty.codec.http2;
+
     exports io.quorate.admin.access;
     exports io.quorate.admin.json;
     exports io.quorate.admin.page;

@@ -15,6 +15,9 @@ module io.quorate.kv.grpc {
     requires io.netty.transport.classes.epoll;
     requires static transitive org.jspecify;
 
+    // gRPC's jars are automatic modules, which cannot declare that they need this.
+    requires com.google.common;
+
     exports io.quorate.kv.grpc;
 
     provides io.quorate.kv.protocol.KvProtocol with
