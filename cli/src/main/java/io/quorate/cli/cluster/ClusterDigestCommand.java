@@ -63,8 +63,15 @@ final class ClusterDigestCommand extends ClusterCommand {
 
     private static long count(StatusReply reply, String verdict) {
         return reply.getMemberDigestsList().stream()
-                .filter(member -> member.getVerdict().equals(verdict))
+                .filter(member -> verdictOf(member).equals(verdict))
                 .count();
+    }
+
+    /** Release 0.4.0 calls a member equal, with a remark, if only its counts of bytes match. */
+    private static String verdictOf(MemberDigest member) {
+        return member.getVerdict().equals(EQUAL) && !member.getDetail().isEmpty()
+                ? NOT_COMPARED
+                : member.getVerdict();
     }
 
     private int reportOfApplication(StatusReply reply, NodeReplies nodes) {
@@ -91,7 +98,7 @@ final class ClusterDigestCommand extends ClusterCommand {
             table.row(
                     member.getNode(),
                     isGiven ? reply.getDigestPosition() : "-",
-                    member.getVerdict(),
+                    verdictOf(member),
                     isGiven ? shown(hex(member.getDigest())) : "-");
         }
         table.print(out());
@@ -206,7 +213,7 @@ final class ClusterDigestCommand extends ClusterCommand {
                 .put("node", member.getNode())
                 .put("position", reply.getDigestPosition())
                 .put("digest", hex(member.getDigest()))
-                .put("verdict", member.getVerdict())
+                .put("verdict", verdictOf(member))
                 .put("detail", member.getDetail());
     }
 

@@ -199,7 +199,7 @@ public final class Digests implements AutoCloseable {
                                                         report,
                                                         Round.CALL_TIMEOUT))
                                 .toArray(CompletableFuture<?>[]::new))
-                .handle((done, lost) -> comparison);
+                .handle((done, lost) -> Verdicts.forCaller(comparison));
     }
 
     private CompletionStage<Bytes> answer(Bytes request) {

@@ -26,6 +26,9 @@ import java.util.function.Function;
  */
 final class Verdicts {
 
+    private static final String ONLY_COUNTS_MATCH =
+            "its snapshot matches the others' only in how often each byte occurs; implement CanonicalState";
+
     /** Equal states of different kinds may have different digests. */
     private record Kind(int version, boolean isCanonical) {
         boolean isAtMost(Kind other) {
@@ -73,10 +76,27 @@ final class Verdicts {
         return rejected.values().stream().distinct().count() > 1;
     }
 
+    /**
+     * The verdicts that members act on: matching counts of bytes are equal here, with a remark.
+     * They end a concern, which a state in a hash table would otherwise never lose.
+     */
     StateComparison comparison() {
         return new StateComparison(
                 position,
                 members.members().stream().map(Member::id).sorted().map(this::resultOf).toList());
+    }
+
+    /** A {@link #comparison} for its caller, to whom only the same bytes are equal. */
+    static StateComparison forCaller(StateComparison comparison) {
+        return new StateComparison(
+                comparison.position(),
+                comparison.members().stream().map(Verdicts::forCaller).toList());
+    }
+
+    private static Result forCaller(Result result) {
+        return result.detail().equals(ONLY_COUNTS_MATCH)
+                ? new Result(result.node(), Verdict.NOT_COMPARED, result.digest(), result.detail())
+                : result;
     }
 
     private Result resultOf(NodeId node) {
@@ -156,10 +176,7 @@ final class Verdicts {
                         .toList();
         Optional<Bytes> usual = majorityOf(alike, this::exactOf);
         boolean isReordered = usual.isEmpty() || !usual.equals(exactOf(node));
-        return result(
-                node,
-                Verdict.EQUAL,
-                isReordered ? "its snapshot has the same bytes, but in another order" : "");
+        return result(node, Verdict.EQUAL, isReordered ? ONLY_COUNTS_MATCH : "");
     }
 
     private Optional<Bytes> exactOf(NodeId node) {

@@ -123,16 +123,32 @@ class VerdictsTest {
     }
 
     @Test
-    void orderOfASnapshotAndTheTextOfResultsDoNotCount() {
+    void snapshotThatMatchesOnlyInItsCountsIsNotCompared() {
         rig.with(one, two, three);
         apply("a", "bad", "b");
         Collections.reverse(three.words);
 
         StateComparison comparison = rig.compareAt(1);
-        assertThat(comparison.isEqual()).isTrue();
         assertThat(comparison.members())
-                .extracting(result -> result.detail().contains("another order"))
-                .containsExactly(false, false, true);
+                .extracting(StateComparison.Result::verdict)
+                .containsExactly(EQUAL, EQUAL, NOT_COMPARED);
+        assertThat(comparison.members().get(2).detail()).contains("CanonicalState");
+        assertThat(rig.concernsAt(1)).isEmpty();
+    }
+
+    @Test
+    void matchingCountsEndASuspicionAlthoughNoTwoSnapshotsAreEqual() {
+        rig.with(one, two, three);
+        apply("a", "b", "c");
+        Collections.rotate(two.words, 1);
+        Collections.rotate(three.words, 2);
+        three.header = "wrong";
+        assertThat(rig.verdictsAt(1)).containsExactly(NOT_COMPARED, NOT_COMPARED, SUSPECTED);
+
+        three.header = "";
+
+        assertThat(rig.verdictsAt(1)).containsOnly(NOT_COMPARED);
+        assertThat(rig.concernsAt(2)).isEmpty();
     }
 
     @Test
