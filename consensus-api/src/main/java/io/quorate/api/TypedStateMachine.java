@@ -1,8 +1,7 @@
 package io.quorate.api;
 
 import io.quorate.api.support.CommandBoundary;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import io.quorate.api.support.Spool;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -66,12 +65,16 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
      */
     protected abstract R execute(C command);
 
-    /** Writes the entire state, of at most 2 GiB. Commands and queries wait meanwhile. */
+    /**
+     * Writes the entire state, which streams to a file in the replica's folder. Commands and
+     * queries wait meanwhile, unless this class implements {@link BackgroundSave}.
+     */
     protected abstract void save(DataOutputStream out) throws IOException;
 
     /**
      * Replaces the entire state with one that {@link #save} wrote, perhaps in {@linkplain
-     * GroupContext#snapshotVersion another version}.
+     * GroupContext#snapshotVersion another version}. Drop the old state first, or the heap must
+     * hold both.
      */
     protected abstract void load(DataInputStream in) throws IOException;
 
@@ -260,12 +263,12 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
 
     @Override
     public final StateSnapshot prepareSnapshot() {
-        ByteArrayOutputStream saved = new ByteArrayOutputStream();
         lock.lock();
         try {
             checkIntact();
-            save(new DataOutputStream(saved));
-            return new Saved(lastApplied, saved);
+            return this instanceof BackgroundSave background
+                    ? new Saved(lastApplied, background.captureState(), () -> {})
+                    : saveToSpool();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -273,10 +276,27 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         }
     }
 
+    private Saved saveToSpool() throws IOException {
+        Spool spool = new Spool();
+        try {
+            SaveStream.save(this::save, spool);
+            return new Saved(lastApplied, out -> spool.open().transferTo(out), spool::close);
+        } catch (Throwable e) {
+            spool.close();
+            throw e;
+        }
+    }
+
     @Override
     public final void restore(long position, InputStream in) throws IOException {
-        // Reading everything first leaves the state unchanged if the snapshot is damaged.
-        ByteArrayInputStream saved = new ByteArrayInputStream(in.readAllBytes());
+        try (Spool spool = new Spool()) {
+            // Reading everything first leaves the state unchanged if the snapshot is damaged.
+            in.transferTo(spool);
+            loadAt(position, spool.open());
+        }
+    }
+
+    private void loadAt(long position, InputStream saved) throws IOException {
         lock.lock();
         try {
             beginChange();
@@ -316,13 +336,16 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
     @Override
     public void close() {}
 
-    private record Saved(long position, ByteArrayOutputStream bytes) implements StateSnapshot {
+    private record Saved(long position, BackgroundSave.View view, Runnable release)
+            implements StateSnapshot {
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            bytes.writeTo(out);
+            SaveStream.save(view, out);
         }
 
         @Override
-        public void close() {}
+        public void close() {
+            release.run();
+        }
     }
 }

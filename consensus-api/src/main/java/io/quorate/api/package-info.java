@@ -13,7 +13,8 @@
  *       Bytes}. {@link VersionedStateMachine} adds the time and timers of a {@link GroupContext},
  *       and {@link CanonicalState} a form in which replicas can be compared.
  *   <li>Snapshots: {@link StateSnapshot}, or as files a {@link FileSnapshot} or a {@link
- *       Checkpoint}. {@link SavedCounter} says how far a counter skips after a restore.
+ *       Checkpoint}. {@link SavedCounter} says how far a counter skips after a restore. With {@link
+ *       BackgroundSave}, commands go on while a state in memory is saved.
  *   <li>Requests and their outcomes: {@link ProposalResult}, {@link ReadMode}, {@link ReadResult},
  *       {@link SubmitLimits}. {@link ConsensusError} has the reasons and the texts of failures.
  *   <li>Operating a group: {@link GroupAdmin}, {@link Membership}, {@link QuorumRule}, {@link

@@ -8,6 +8,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -120,6 +124,29 @@ class TypedStateMachineTest {
         assertThat(echo.decodeResult(results.get(0))).isNull();
         assertThatThrownBy(() -> echo.decodeResult(results.get(1)))
                 .hasMessageContaining("was applied");
+    }
+
+    @Test
+    void aSnapshotThatProvesDamagedAtItsEndChangesNothing() throws IOException {
+        add(5);
+        InputStream failing = InputStream.nullInputStream();
+        failing.close();
+        InputStream damaged =
+                new SequenceInputStream(new ByteArrayInputStream(new byte[8]), failing);
+
+        assertThatThrownBy(() -> sum.restore(9, damaged)).isInstanceOf(IOException.class);
+
+        assertThat(add(1)).isEqualTo(6);
+    }
+
+    @Test
+    void saveFailsEvenIfItSwallowsAFailedWrite() throws IOException {
+        OutputStream failing = OutputStream.nullOutputStream();
+        failing.close();
+        BackgroundSave.View careless = out -> new PrintStream(out).write(new byte[1 << 16]);
+
+        assertThatThrownBy(() -> SaveStream.save(careless, failing))
+                .isInstanceOf(IOException.class);
     }
 
     @Test

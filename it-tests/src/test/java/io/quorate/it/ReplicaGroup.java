@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 final class ReplicaGroup implements AutoCloseable {
 
     /** Appends each command, and returns the number of commands so far. */
-    static final class Journal extends TypedStateMachine<String, String> {
+    static class Journal extends TypedStateMachine<String, String> {
         final List<String> commands = new ArrayList<>();
 
         Journal() {

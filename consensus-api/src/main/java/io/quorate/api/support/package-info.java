@@ -2,8 +2,13 @@
  * File handling that Quorate's modules share. It depends on no library, and is not part of the
  * contracts for engines, transports, storages or state machines.
  *
- * <p>{@link DurableFiles} writes files that survive a power failure. {@link Reloadable} reads those
- * that change while a node runs, such as certificates and tokens.
+ * <p>Begin at {@link DurableFiles}, which writes files that survive a power failure.
+ *
+ * <ul>
+ *   <li>{@link Reloadable} reads files that change while a node runs, such as certificates and
+ *       tokens.
+ *   <li>A {@link Spool} holds a saved state outside the heap, in a {@link SpoolFolder}.
+ * </ul>
  */
 @NullMarked
 package io.quorate.api.support;

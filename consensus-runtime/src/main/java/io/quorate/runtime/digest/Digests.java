@@ -13,6 +13,7 @@ import io.quorate.api.StateComparison.Verdict;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.api.VersionedStateMachine;
+import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.digest.DigestMessages.Answer;
 import io.quorate.runtime.digest.DigestMessages.Report;
 import io.quorate.runtime.digest.DigestMessages.Request;
@@ -59,6 +60,7 @@ public final class Digests implements AutoCloseable {
     public record Parts(
             EngineContext context,
             StateMachine state,
+            SpoolFolder spools,
             Lanes lanes,
             PeerCalls calls,
             Supplier<Optional<ApplyLane>> applyLane,
@@ -94,7 +96,7 @@ public final class Digests implements AutoCloseable {
         boolean isHosted = context.host().isPresent();
         this.group = group;
         this.self = context.self();
-        this.reader = new StateReader(context.stateMachine(), group.lanes);
+        this.reader = new StateReader(context.stateMachine(), group.lanes, group.spools);
         this.samples =
                 new Samples(
                         context.stateMachine() instanceof VersionedStateMachine versioned
@@ -123,7 +125,8 @@ public final class Digests implements AutoCloseable {
                         NodeBudget.of(context),
                         group.interval,
                         isHosted);
-        this.machine = new ObservedStateMachine(group.state, samples, reader, schedule);
+        this.machine =
+                new ObservedStateMachine(group.state, samples, reader, schedule, group.spools);
     }
 
     /** The state machine for the engine. */

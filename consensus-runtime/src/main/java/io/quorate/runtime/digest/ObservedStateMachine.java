@@ -5,6 +5,7 @@ import io.quorate.api.Checkpoint;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.SpoolFolder;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,17 +29,23 @@ final class ObservedStateMachine implements StateMachine {
     private final Samples samples;
     private final StateReader reader;
     private final Listener listener;
+    private final SpoolFolder spools;
 
     /** Whether a change has failed, so that the state may lie between two positions. */
     private boolean isBroken;
 
     ObservedStateMachine(
-            StateMachine machine, Samples samples, StateReader reader, Listener listener) {
+            StateMachine machine,
+            Samples samples,
+            StateReader reader,
+            Listener listener,
+            SpoolFolder spools) {
         this.machine = machine;
         this.pausing = new DigestedStateMachine(machine, samples);
         this.samples = samples;
         this.reader = reader;
         this.listener = listener;
+        this.spools = spools;
     }
 
     /** Serves the requests for the present position. Only on the engine's apply lane. */
@@ -80,7 +87,7 @@ final class ObservedStateMachine implements StateMachine {
     @Override
     public StateSnapshot prepareSnapshot() {
         reader.giveWay();
-        StateSnapshot snapshot = machine.prepareSnapshot();
+        StateSnapshot snapshot = spools.during(machine::prepareSnapshot);
         reader.onEngineSnapshotOpened();
         return new EngineSnapshot(snapshot);
     }
@@ -90,9 +97,14 @@ final class ObservedStateMachine implements StateMachine {
         reader.giveWay();
         isBroken = true;
         CountedStream counted = new CountedStream(in);
-        pausing.restore(position, counted);
+        long bytes =
+                spools.during(
+                        () -> {
+                            pausing.restore(position, counted);
+                            return counted.bytes;
+                        });
         samples.onRestored(position);
-        reader.onRestored(counted.bytes);
+        reader.onRestored(bytes);
         changed();
     }
 

@@ -4,6 +4,7 @@ import io.quorate.api.CanonicalState;
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.host.Lanes;
 import java.io.IOException;
 import java.util.Optional;
@@ -48,15 +49,17 @@ final class StateReader {
 
     private final StateMachine machine;
     private final Lanes lanes;
+    private final SpoolFolder spools;
     private final AtomicInteger engineSnapshots = new AtomicInteger();
     private volatile @Nullable Hashing hashing;
     private volatile DigestCost cost;
     private volatile boolean hasFiles;
     private volatile boolean isClosed;
 
-    StateReader(StateMachine machine, Lanes lanes) {
+    StateReader(StateMachine machine, Lanes lanes, SpoolFolder spools) {
         this.machine = machine;
         this.lanes = lanes;
+        this.spools = spools;
         this.cost =
                 new DigestCost(lanes.nanoTime(), 0, machine.lastApplied() > 0 ? DURABLE_BYTES : 0);
     }
@@ -102,7 +105,7 @@ final class StateReader {
     }
 
     private void readSnapshot(long startNanos, StateHash hash, CompletableFuture<Reading> result) {
-        StateSnapshot snapshot = machine.prepareSnapshot();
+        StateSnapshot snapshot = spools.during(machine::prepareSnapshot);
         if (snapshot instanceof FileSnapshot) {
             hasFiles = true;
             snapshot.close();

@@ -11,6 +11,7 @@ import io.quorate.api.ReservedGroups;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
+import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.BackupTaker;
@@ -22,6 +23,7 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.session.SubmittedCommands;
+import io.quorate.runtime.storage.FreeSpace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -148,6 +150,12 @@ public final class Group implements AutoCloseable {
                 new Digests.Parts(
                         context,
                         created.stateMachine(),
+                        backupFolder
+                                .map(
+                                        folder ->
+                                                new SpoolFolder(
+                                                        folder, () -> FreeSpace.spareBytes(folder)))
+                                .orElse(SpoolFolder.NONE),
                         lanes,
                         calls,
                         () -> ServingLane.of(engine()),

@@ -77,7 +77,7 @@ public final class GroupBuilder {
     /**
      * Adds an application's backups, if the group has sessions and can change its engine.
      *
-     * @param folder takes their temporary files
+     * @param folder takes their temporary files, and those of the state machine
      */
     public GroupBuilder backups(Path folder) {
         backupFolder = Optional.of(folder);

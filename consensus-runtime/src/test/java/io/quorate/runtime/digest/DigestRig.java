@@ -22,6 +22,7 @@ import io.quorate.api.StateSnapshot;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
 import io.quorate.api.support.DigestInterval;
+import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
@@ -116,6 +117,7 @@ final class DigestRig {
                             new Digests.Parts(
                                     context,
                                     state,
+                                    SpoolFolder.NONE,
                                     this,
                                     calls,
                                     () -> offersLane ? Optional.of(this::apply) : Optional.empty(),

@@ -8,6 +8,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.Echo;
 import io.quorate.api.StateMachine;
+import io.quorate.api.support.SpoolFolder;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.TaskQueue;
@@ -27,7 +28,7 @@ class DigestRaceTest {
                 () -> {
                     Echo state = new Echo();
                     QueuedLanes lanes = new QueuedLanes();
-                    StateReader reader = new StateReader(state, lanes);
+                    StateReader reader = new StateReader(state, lanes, SpoolFolder.NONE);
                     AtomicReference<CompletableFuture<?>> reading = new AtomicReference<>();
                     concurrently(
                             () -> reading.set(reader.read()),
@@ -51,10 +52,11 @@ class DigestRaceTest {
                 () -> {
                     Echo state = new Echo();
                     QueuedLanes lanes = new QueuedLanes();
-                    StateReader reader = new StateReader(state, lanes);
+                    StateReader reader = new StateReader(state, lanes, SpoolFolder.NONE);
                     Samples samples = new Samples(0, 0, true, reader, () -> 0);
                     StateMachine machine =
-                            new ObservedStateMachine(state, samples, reader, new Silent());
+                            new ObservedStateMachine(
+                                    state, samples, reader, new Silent(), SpoolFolder.NONE);
                     Request request = new Request(1, 1, true, 0);
                     samples.answer(request);
                     Runnable apply =

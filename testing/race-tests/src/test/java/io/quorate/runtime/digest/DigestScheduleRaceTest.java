@@ -12,6 +12,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.Replicas;
 import io.quorate.api.support.DigestInterval;
+import io.quorate.api.support.SpoolFolder;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.runtime.digest.DigestMessages.Request;
@@ -93,7 +94,7 @@ class DigestScheduleRaceTest {
     /** The leader of a group that may sleep, whose comparisons end at once. */
     private static final class World implements DigestSchedule.Comparisons {
         final QueuedLanes lanes = new QueuedLanes();
-        final StateReader reader = new StateReader(new Echo(), lanes);
+        final StateReader reader = new StateReader(new Echo(), lanes, SpoolFolder.NONE);
         final Samples samples = new Samples(0, 0, true, reader, lanes::nanoTime);
         final DigestSchedule schedule =
                 new DigestSchedule(

@@ -1,0 +1,75 @@
+package io.quorate.api.support;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a {@link Spool} keeps its file. It reaches the state machine through the calling thread,
+ * and so passes any wrapper of the application's. Internal.
+ */
+public final class SpoolFolder {
+
+    /** Keeps spools in the heap. */
+    public static final SpoolFolder NONE = new SpoolFolder(null, () -> 0);
+
+    private static final ThreadLocal<SpoolFolder> CURRENT = ThreadLocal.withInitial(() -> NONE);
+
+    /** A call of a state machine. */
+    public interface Call<T, E extends Exception> {
+        T run() throws E;
+    }
+
+    private final @Nullable Path path;
+    private final LongSupplier spareBytes;
+
+    /**
+     * @param path need not exist: a replica whose storage is in memory has no folder
+     * @param spareBytes how much more of the disk may be taken now
+     */
+    public SpoolFolder(@Nullable Path path, LongSupplier spareBytes) {
+        this.path = path;
+        this.spareBytes = spareBytes;
+    }
+
+    /** Runs a call, whose new spools use this folder. */
+    public <T, E extends Exception> T during(Call<T, E> call) throws E {
+        SpoolFolder outer = CURRENT.get();
+        CURRENT.set(this);
+        try {
+            return call.run();
+        } finally {
+            CURRENT.set(outer);
+        }
+    }
+
+    static SpoolFolder current() {
+        return CURRENT.get();
+    }
+
+    boolean exists() {
+        return path != null && Files.isDirectory(path);
+    }
+
+    void requireSpare(int bytes) throws IOException {
+        if (spareBytes.getAsLong() < bytes) {
+            throw new IOException(path + " has no space left for a copy of the state");
+        }
+    }
+
+    /** Opens a new file that ends with its channel, or with the process. */
+    FileChannel newFile() throws IOException {
+        return FileChannel.open(
+                Objects.requireNonNull(path).resolve("state-" + UUID.randomUUID() + ".part"),
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+    }
+}
