@@ -45,6 +45,11 @@ final class HostMessages {
 
     static final int PROBE_ANSWER = HostMessages.RECEIVED;
 
+    /** See {@link SnapshotTurns#NO_POSITION}. */
+    static final int CAPTURE_BEGUN = DECLINED;
+
+    static final int CAPTURE_ENDED = RECEIVED;
+
     /** Announces the sender's current boot. */
     static final int INTRODUCTION = 6;
 

@@ -45,11 +45,15 @@ final class SnapshotSchedule {
         countedFrom = logBytes;
     }
 
+    long grownBytes() {
+        return logBytes - countedFrom;
+    }
+
     boolean isDue(long lastSnapshotBytes) {
         long limit =
                 Math.max(
                         Math.max(LOG_BYTES_MIN, lastSnapshotBytes),
                         Math.min(LARGE_LOG_BYTES, 4 * lastSnapshotBytes));
-        return logBytes - countedFrom > (paused ? limit / 4 : limit);
+        return grownBytes() > (paused ? limit / 4 : limit);
     }
 }

@@ -68,6 +68,7 @@ final class SnapshotTaker {
     private final Permits.Holder permit;
     private final List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private boolean busy;
+    private boolean isCapturing;
     private @Nullable SnapshotInfo current;
 
     /** The bytes that the last snapshot wrote: for a checkpoint, only those of its new files. */
@@ -115,6 +116,20 @@ final class SnapshotTaker {
         return busy;
     }
 
+    boolean isCapturing() {
+        return isCapturing;
+    }
+
+    /** Completes {@code outcome} with the snapshot in progress, or else with the next one. */
+    void await(CompletableFuture<Long> outcome) {
+        waiting.add(outcome);
+    }
+
+    /** Whether someone waits for a snapshot that has not begun. */
+    boolean isAwaited() {
+        return !busy && !waiting.isEmpty();
+    }
+
     @Nullable SnapshotInfo current() {
         return current;
     }
@@ -134,6 +149,7 @@ final class SnapshotTaker {
         }
         if (!busy) {
             busy = true;
+            isCapturing = true;
             lanes.apply(this::prepareWithPermit);
         }
     }
@@ -196,6 +212,7 @@ final class SnapshotTaker {
     }
 
     private void prepared(StateSnapshot prepared) {
+        isCapturing = false;
         long position = prepared.position();
         if (position < position() || (position == position() && !store.isDamaged())) {
             lanes.background(
@@ -308,6 +325,7 @@ final class SnapshotTaker {
     private void failed(String what, Throwable cause) {
         ConsensusError why = errorOf(what, cause);
         busy = false;
+        isCapturing = false;
         permit.release();
         host.snapshotFailed(why, cause);
         takeWaiting()

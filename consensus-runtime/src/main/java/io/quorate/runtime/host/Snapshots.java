@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,12 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
      */
     static final long POSTPONED_BYTES_MAX = 512 << 20;
 
+    /**
+     * A state counts as small, and takes no turns, while its snapshot and the log since are below
+     * this.
+     */
+    static final long SMALL_BYTES = 1 << 20;
+
     private record AcceptedOffer(NodeId from, SnapshotInfo snapshot) {}
 
     private final EngineContext context;
@@ -51,6 +58,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     private final List<AcceptedOffer> accepted = new ArrayList<>();
     private final SnapshotSchedule schedule = new SnapshotSchedule();
     private final SnapshotRetry retry;
+    private final SnapshotTurns turns;
     private volatile boolean isStopped;
 
     /** Whether the core or a retry has requested a snapshot that has not started yet. */
@@ -84,6 +92,9 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
                 new SnapshotTaker(
                         context.stateMachine(), store, lanes, this, budget.toTakeSnapshots());
         this.sender = new SnapshotSender<>(store, lanes, outbox, context, loop, sending);
+        this.turns =
+                new SnapshotTurns(
+                        context.self(), () -> core.status().membership(), lanes, outbox, loop);
         this.retry = new SnapshotRetry(lanes, loop, () -> wanted = true);
         this.receiver = new SnapshotReceiver(context.stateMachine(), store, lanes, outbox, this);
     }
@@ -133,7 +144,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         return new Work() {
             @Override
             public void run() {
-                taker.take(outcome);
+                begin(outcome);
             }
 
             @Override
@@ -148,14 +159,32 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         };
     }
 
-    /** As {@link #take}, but leaves a failed snapshot to its retry. */
+    /** As {@link #take}, but waits for its turn, and leaves a failed snapshot to its retry. */
     void takeUnlessFailing(CompletableFuture<Long> outcome) {
         if (retry.isWaiting()) {
             outcome.completeExceptionally(
                     new ConsensusError.StorageFailed("the last snapshot has failed").asException());
+        } else if (hasTurn()) {
+            begin(outcome);
         } else {
-            taker.take(outcome);
+            taker.await(outcome);
         }
+    }
+
+    private boolean hasTurn() {
+        return taker.isBusy() || isSmall() || turns.tryTake();
+    }
+
+    private boolean isSmall() {
+        return taker.writtenBytes() + schedule.grownBytes() < SMALL_BYTES;
+    }
+
+    private void begin(@Nullable CompletableFuture<Long> outcome) {
+        turns.stopWaiting();
+        if (!taker.isBusy() && !isSmall()) {
+            turns.onCaptureBegun();
+        }
+        taker.take(outcome);
     }
 
     /** Whether a peer's snapshot has arrived whole, and is being stored or restored. */
@@ -205,12 +234,21 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         if (isPostponed) {
             schedule.restart();
         }
+        if (!taker.isCapturing()) {
+            turns.onCaptureEnded();
+        }
+        beginIfDue(isPostponed);
+    }
+
+    private void beginIfDue(boolean isPostponed) {
         wanted = (wanted || effects.snapshotWanted) && !retry.isWaiting();
         boolean mayBegin = (wanted || isDue()) && !isPostponed && !sender.isExportNeeded();
-        if (mayBegin || (wanted && taker.isBusy())) {
+        if (!mayBegin && !(wanted && taker.isBusy()) && !taker.isAwaited()) {
+            turns.stopWaiting();
+        } else if (hasTurn()) {
             wanted = false;
+            begin(null);
             schedule.restart();
-            taker.take(null);
         }
     }
 
@@ -256,10 +294,16 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
             }
             case HostMessages.RECEIVED -> {
                 long position = HostMessages.readPosition(payload);
+                if (position == SnapshotTurns.NO_POSITION) {
+                    return () -> turns.onPeerEnded(from);
+                }
                 return () -> sender.onEnd(from, position, true);
             }
             case HostMessages.DECLINED -> {
                 long position = HostMessages.readPosition(payload);
+                if (position == SnapshotTurns.NO_POSITION) {
+                    return () -> turns.onPeerBegun(from);
+                }
                 return () -> {
                     sender.onEnd(from, position, false);
                     receiver.cancel(from, position);

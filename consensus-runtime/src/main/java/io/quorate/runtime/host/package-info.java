@@ -17,8 +17,9 @@
  *   <li>Applying: {@code ApplyPipeline} applies batches, at the pace of {@code ApplyPace}. {@code
  *       GuardedStateMachine} and {@code StallWatch} handle a state machine that fails or hangs.
  *   <li>Snapshots: {@code SnapshotSchedule} decides by the bytes of the log when {@code
- *       SnapshotTaker} takes one, and {@code SnapshotRetry} repeats a failed one. {@code
- *       SnapshotSender} sends it to the {@code SnapshotReceiver} of a lagging peer.
+ *       SnapshotTaker} takes one, {@code SnapshotTurns} keeps the replicas from doing so at once,
+ *       and {@code SnapshotRetry} repeats a failed one. {@code SnapshotSender} sends it to the
+ *       {@code SnapshotReceiver} of a lagging peer.
  *   <li>Links: {@code RoundTrip} adapts the timeouts, {@code LivenessProbes} keeps large messages
  *       from hiding a peer, and {@code FailOver} replaces a leader whose connections have closed.
  *   <li>Detecting a wiped or restored disk: {@code BootHandshake}, {@link NodeHandshake}, {@code

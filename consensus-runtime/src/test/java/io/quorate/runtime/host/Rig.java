@@ -141,6 +141,10 @@ final class Rig implements AutoCloseable {
         lanes.runAll();
     }
 
+    NodeId peer() {
+        return self.equals(ONE) ? TWO : ONE;
+    }
+
     ScriptedCore core() {
         if (core == null) {
             throw new IllegalStateException("not started");

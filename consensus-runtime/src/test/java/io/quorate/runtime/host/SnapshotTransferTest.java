@@ -63,6 +63,53 @@ class SnapshotTransferTest {
     }
 
     @Test
+    void aDueSnapshotWaitsForTheCaptureOfALowerId() {
+        try (Rig first = Rig.started();
+                Rig second = Rig.started(Rig.TWO)) {
+            growLog(first, 2);
+            growLog(second, 2);
+            first.lanes.isApplyHeld = true;
+            decideAndWantSnapshot(second, 3);
+            first.engine.snapshot();
+            first.lanes.runAll();
+            deliver(take(first), second);
+            second.lanes.pass(10 * SECOND);
+            assertThat(second.snapshots.current()).isEmpty();
+
+            first.lanes.isApplyHeld = false;
+            first.lanes.runAll();
+            deliver(take(first), second);
+            second.lanes.pass(2 * SnapshotTurns.GAP_NANOS);
+
+            assertThat(first.snapshots.current()).isPresent();
+            assertThat(second.snapshots.current()).isPresent();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPeersEndlessCaptureDelaysNoRequestAndOtherSnapshotsOnlyForAWhile(boolean isRequested) {
+        try (Rig rig = Rig.started()) {
+            growLog(rig, 2);
+            rig.arrives(
+                    Rig.TWO,
+                    HostMessages.CAPTURE_BEGUN,
+                    HostMessages.position(SnapshotTurns.NO_POSITION));
+            decideAndWantSnapshot(rig, 3);
+            assertThat(rig.snapshots.current()).isEmpty();
+
+            if (isRequested) {
+                rig.engine.snapshot();
+                rig.lanes.runAll();
+            } else {
+                rig.lanes.pass(SnapshotTurns.WAIT_NANOS_MAX + SECOND);
+            }
+
+            assertThat(rig.snapshots.current()).isPresent();
+        }
+    }
+
+    @Test
     void aFetchedSnapshotIsNotReplacedBecauseTheLogGrows() {
         try (Rig sender = withSnapshot();
                 Rig receiver = Rig.started(Rig.TWO)) {
@@ -262,7 +309,7 @@ class SnapshotTransferTest {
                         effects.takeSnapshot();
                     }
                 });
-        rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("decide"));
+        rig.arrives(rig.peer(), HostMessages.MESSAGE, Bytes.utf8("decide"));
         rig.lanes.runAll();
     }
 
@@ -277,7 +324,7 @@ class SnapshotTransferTest {
                     }
                 });
         for (int i = 0; i < commands; i++) {
-            rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("decide"));
+            rig.arrives(rig.peer(), HostMessages.MESSAGE, Bytes.utf8("decide"));
             rig.lanes.runAll();
         }
     }
