@@ -19,6 +19,7 @@ import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.restore.Backups;
 import io.quorate.runtime.storage.WalFolder;
 import io.quorate.runtime.storage.WalStorageProvider;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,6 +191,62 @@ class BackupTest {
         Folders.remove(group.folder(1));
         group.start(1);
         assertThat(group.commandsAt(1)).containsExactly("a", "b");
+    }
+
+    @Test
+    void emptyReplicasWaitWhileARestoredOneLoads() throws Exception {
+        ReplicaGroup group = group("group", "raft");
+        Backups.restore(backupOf("a"), group.folder(1));
+
+        group.start(
+                1,
+                new ReplicaGroup.Journal() {
+                    @Override
+                    protected void load(DataInputStream in) throws IOException {
+                        group.start(2, 3);
+                        await(
+                                () ->
+                                        !group.replica(2).concerns().isEmpty()
+                                                || group.replica(2)
+                                                        .engine()
+                                                        .status()
+                                                        .leader()
+                                                        .isPresent());
+                        assertThat(group.replica(2).concerns().toString())
+                                .contains("node 1, which is loading a backup");
+                        super.load(in);
+                    }
+                });
+
+        awaitConcern(group, 2, "would begin with different states");
+    }
+
+    @Test
+    void aGroupThatBeganWithoutTheRestoredReplicaSaysSo() throws Exception {
+        Iterator<Integer> ports = UnusedPorts.find(3).iterator();
+        List<String> admins = new ArrayList<>();
+        ReplicaGroup group =
+                new ReplicaGroup(
+                        directory,
+                        "raft",
+                        "inmemory",
+                        builder -> {
+                            admins.add(0, "127.0.0.1:" + ports.next());
+                            return builder.admin(admins.get(0));
+                        });
+        groups.add(group);
+        Backups.restore(backupOf("a"), group.folder(1));
+        group.start(2, 3);
+        join(group.at(2).submit("b"));
+
+        group.start(1);
+
+        awaitConcern(group, 1, "still run with other data");
+        awaitConcern(group, 2, "node 1 is up with a restored backup");
+        awaitConcern(group, 3, "node 1 is up with a restored backup");
+        assertThat(Quorate.runHere("status", "--endpoints", admins.get(1)).out())
+                .contains("began without that backup")
+                .doesNotContain("is down", "cluster replace");
     }
 
     @Test

@@ -6,11 +6,13 @@ import static io.quorate.it.NodeCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.ConsensusException;
 import io.quorate.cli.local.Folders;
 import io.quorate.runtime.restore.Backups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +68,54 @@ class GroupBackupTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void emptyReplicasWaitForARestoredOneOrReportThatItWasAbsent(boolean isAbsent)
+            throws IOException {
+        try (NodeCluster nodes = new NodeCluster(directory, 3, "inmemory", any -> any)) {
+            Path file = directory.resolve("1.backup");
+            nodes.add(1, "raft", 1);
+            join(nodes.submit(1, 1, "saved"));
+            join(nodes.replica(1, 1).admin().backup(file));
+            nodes.stop(1);
+            Backups.restoreGroup(file, 9, nodes.folder(1));
+            if (isAbsent) {
+                addAt(nodes, 2, 3);
+                join(nodes.submit(2, 9, "lost"));
+                nodes.start(1);
+            } else {
+                nodes.start(1);
+                addAt(nodes, 2);
+                awaitConcern(nodes, 2, "waits");
+                addAt(nodes, 3);
+                assertThatThrownBy(() -> nodes.replica(2, 9).awaitLeader(Duration.ofSeconds(3)))
+                        .isInstanceOf(ConsensusException.class);
+            }
+            addAt(nodes, 1);
+            awaitConcern(nodes, 2, isAbsent ? "runs that group without it" : "waits");
+
+            for (int id = 2; id <= 3; id++) {
+                nodes.replica(id, 9).close();
+                nodes.node(id).remove(9);
+                Backups.restoreGroup(file, 9, nodes.folder(id));
+            }
+            addAt(nodes, 2, 3);
+
+            assertThat(nodes.commandsAt(3, 9)).containsExactly("saved");
+            Polling.await(() -> nodes.replica(1, 9).concerns().isEmpty());
+        }
+    }
+
+    private static void addAt(NodeCluster nodes, int... ids) {
+        for (int id : ids) {
+            nodes.node(id).add(9, nodes.members(1, 2, 3), nodes.newJournal(id, 9));
+        }
+    }
+
+    private static void awaitConcern(NodeCluster nodes, int id, String text) {
+        Polling.await(text, () -> nodes.replica(id, 9).concerns().toString().contains(text));
+    }
+
     @Test
     void aReplicaWithAnotherBackupStaysOutAndAStoredGroupIsNotOverwritten() throws IOException {
         try (NodeCluster nodes = new NodeCluster(directory, 3, "inmemory", any -> any)) {
@@ -82,6 +132,7 @@ class GroupBackupTest {
                 join(nodes.submit(1, 9, "more"));
             }
             assertThat(nodes.replica(3, 9).engine().status().leader()).isEmpty();
+            awaitConcern(nodes, 3, "did not begin with the same backup");
 
             nodes.replica(1, 1).close();
             Backups.restoreGroup(files[1], 1, nodes.folder(1));

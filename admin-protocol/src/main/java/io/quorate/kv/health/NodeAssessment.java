@@ -160,7 +160,15 @@ final class NodeAssessment {
                 leader.or(() -> replies.informed().filter(NodeAssessment::isElecting));
         boolean silent = witness.filter(known -> !hasRecentContact(known)).isPresent();
         boolean linked = replies.linksTo(node).anyMatch(LinkStatus::getConnected);
+        if (linked && silent && witness.filter(NodeAssessment::reportsOtherFounder).isPresent()) {
+            return Condition.CUT_OFF;
+        }
         return linked && !silent ? Condition.UNREACHED : Condition.DOWN;
+    }
+
+    /** Whether a node hears a member that runs, but has not begun the group with it. */
+    private static boolean reportsOtherFounder(StatusReply reply) {
+        return Concern.allOf(reply).stream().anyMatch(concern -> concern.kind().equals("founding"));
     }
 
     /**

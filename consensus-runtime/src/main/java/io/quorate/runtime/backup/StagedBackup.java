@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,7 @@ public record StagedBackup(Path folder, int group) {
 
     private static final Logger LOG = LoggerFactory.getLogger(StagedBackup.class);
     private static final Pattern NAME =
-            Pattern.compile("restore-\\d{1,5}\\.(pending|backup|adopting)");
+            Pattern.compile("restore-(\\d{1,5})\\.(pending|backup|adopting)");
 
     public Path pending() {
         return folder.resolve("restore-" + group + ".pending");
@@ -49,6 +50,24 @@ public record StagedBackup(Path folder, int group) {
     /** Whether an entry of a folder is the backup of any group, at any step. */
     public static boolean isStaged(Path entry) {
         return NAME.matcher(String.valueOf(entry.getFileName())).matches();
+    }
+
+    /** The groups that have a backup in a folder, at any step. */
+    public static List<Integer> groupsIn(Path folder) {
+        return entriesOf(folder).stream()
+                .map(entry -> NAME.matcher(String.valueOf(entry.getFileName())))
+                .filter(Matcher::matches)
+                .map(name -> Integer.valueOf(name.group(1)))
+                .toList();
+    }
+
+    private static List<Path> entriesOf(Path folder) {
+        try {
+            return SetAside.entriesOf(folder);
+        } catch (IOException unreadable) {
+            // The storage reports that, if it needs the folder.
+            return List.of();
+        }
     }
 
     /**
@@ -71,14 +90,7 @@ public record StagedBackup(Path folder, int group) {
 
     /** Refuses backups for other groups, which a folder of one group would ignore. */
     public void requireNoOther() {
-        List<Path> entries;
-        try {
-            entries = SetAside.entriesOf(folder);
-        } catch (IOException unreadable) {
-            // The storage reports that, if it needs the folder.
-            return;
-        }
-        for (Path entry : entries) {
+        for (Path entry : entriesOf(folder)) {
             if (isStaged(entry) && !isOwn(entry)) {
                 throw invalid(
                         entry

@@ -329,6 +329,12 @@ final class Bootstrap {
         }
         for (Hello hello : survey.hellos()) {
             Fresh other = fresh(hello);
+            if (other.beginning() == RestoreNotice.LOADING) {
+                return waiting(
+                        Kind.NOT_FOUNDED,
+                        "waits for node %s, which is loading a backup",
+                        hello.from());
+            }
             if (other.beginning() != store.beginning() && !other.voters().isEmpty()) {
                 return waiting(
                         Kind.FOUNDERS_DIFFER,

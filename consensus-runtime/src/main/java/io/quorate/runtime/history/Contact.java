@@ -205,6 +205,11 @@ final class Contact {
                     Kind.OTHER_HISTORY,
                     text.formatted(node, hello.address(), other.get().id(), self, own.id()));
         }
+        if (isPeer && isRecent(now) && hasOtherBackupThan(own)) {
+            String text =
+                    "node %s is up with a restored backup, but stays out: the group of node %s began without that backup";
+            return problem(Kind.FOUNDERS_DIFFER, text.formatted(node, self));
+        }
         boolean isUnknownStorage =
                 hello != null
                         && hello.standing() instanceof Hello.Fresh fresh
@@ -214,6 +219,14 @@ final class Contact {
         return isUnknownStorage && isPeer
                 ? problem(Kind.DATA_LOST, text.formatted(node, self))
                 : Optional.empty();
+    }
+
+    private boolean hasOtherBackupThan(History own) {
+        return hello != null
+                && hello.standing() instanceof Hello.Fresh fresh
+                && fresh.beginning() != 0
+                && fresh.beginning() != RestoreNotice.LOADING
+                && fresh.beginning() != own.beginning();
     }
 
     private Optional<Problem> problem(Kind kind, String description) {

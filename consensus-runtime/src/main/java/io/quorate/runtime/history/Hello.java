@@ -1,7 +1,10 @@
 package io.quorate.runtime.history;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ClusterId;
+import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
 import io.quorate.runtime.history.History.NodeStorage;
 import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
@@ -62,6 +65,10 @@ record Hello(
 
     NodeId from() {
         return sender.node();
+    }
+
+    Envelope envelopeTo(NodeId to, ClusterId cluster) {
+        return new Envelope(cluster, ReservedGroups.HISTORY, 0, from(), to, 0, encode());
     }
 
     Bytes encode() {

@@ -4,12 +4,10 @@ import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.Envelope;
 import io.quorate.api.HistoryStatus.Problem;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,10 +206,7 @@ final class HistoryHandshake {
     }
 
     private void send(NodeId to, Hello hello) {
-        transport.send(
-                Channel.MESSAGES,
-                new Envelope(
-                        cluster, ReservedGroups.HISTORY, 0, hello.from(), to, 0, hello.encode()));
+        transport.send(Channel.MESSAGES, hello.envelopeTo(to, cluster));
     }
 
     List<Problem> problems(Membership current, List<NodeId> peers, long now) {

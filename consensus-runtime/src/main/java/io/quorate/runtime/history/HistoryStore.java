@@ -241,7 +241,7 @@ public final class HistoryStore {
      * Whether the storage is an application's that was restored. It keeps its cluster's name, so it
      * may meet the nodes of the saved group.
      */
-    boolean isRestored() {
+    public boolean isRestored() {
         return isRestored;
     }
 

@@ -4,7 +4,8 @@
  * <p>Begin at {@link io.quorate.runtime.history.HistoryGate}, the transport that every part of a
  * node uses. It delivers only what {@code Passes} admits. {@code HistoryHandshake} issues the
  * passes, after comparing the {@code History} in each peer's {@code Hello} with its own. A node
- * without a history gets one from {@code Bootstrap}.
+ * without a history gets one from {@code Bootstrap}. A {@link RestoreNotice} keeps empty peers
+ * waiting while a backup is loaded.
  *
  * <ul>
  *   <li>When two histories are the same: {@code History}. Where one is stored: {@link

@@ -1,9 +1,13 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -19,6 +23,7 @@ import org.slf4j.LoggerFactory;
  *       differ. A founder that has accepted no message yet therefore adopts a peer's higher count.
  *   <li>A founder takes part once half of the founders have acknowledged its node's boot. If the
  *       node has lost earlier data, one of them detects that.
+ *   <li>A founder without a backup does not begin while another founder says that it has one.
  *   <li>A replica that has joined may be the successor of a removed replica on the same node, and
  *       does not know what that replica promised. Until it has caught up, it ignores peers whose
  *       decided position is below its join position: they may still mistake it for the removed one.
@@ -31,6 +36,11 @@ final class Admission {
     private final Catalog catalog;
     private final PeerNodes peers;
     private final Founding founding;
+    private final boolean isRestored;
+
+    /** The peers whose last message came from a group with other founders. */
+    private final Set<NodeId> strangers = ConcurrentHashMap.newKeySet();
+
     private volatile Lineage lineage;
     private volatile boolean hasMet;
     private volatile long joinedAt;
@@ -43,6 +53,7 @@ final class Admission {
         this.catalog = catalog;
         this.peers = peers;
         this.founding = replica.founding();
+        this.isRestored = GroupRestore.isRestored(replica);
         this.lineage = replica.lineage();
         this.hasMet = replica.hasMet();
         this.joinedAt = replica.joinedAt();
@@ -67,7 +78,48 @@ final class Admission {
     private boolean isEstablished() {
         List<Member> founders = founding.members();
         return founders.stream().filter(founder -> peers.knowsThisBoot(founder.id())).count()
-                >= founders.size() / 2;
+                        >= founders.size() / 2
+                && founders.stream().map(Member::id).noneMatch(this::hasMissingBackup);
+    }
+
+    private boolean hasMissingBackup(NodeId peer) {
+        return !isRestored && peers.isRestoring(peer, group);
+    }
+
+    /** Names the members whose replicas did not begin like this one. */
+    List<Concern> concerns(EngineStatus status) {
+        // Followers do not hear from each other, and so would never learn that one was put right.
+        if (status.leader().isPresent() && !status.leading()) {
+            strangers.clear();
+        }
+        return status.membership().members().stream()
+                .map(Member::id)
+                .filter(peer -> hasMissingBackup(peer) || strangers.contains(peer))
+                .map(this::concernAbout)
+                .toList();
+    }
+
+    private Concern concernAbout(NodeId peer) {
+        if (hasMissingBackup(peer)) {
+            return new Concern(
+                    "founding",
+                    "node %s has a restored backup for group %s, and node %s %s"
+                            .formatted(
+                                    peer,
+                                    group,
+                                    peers.self(),
+                                    hasMet
+                                            ? "runs that group without it"
+                                            : "waits, since it has none"),
+                    "to use the backup, remove the group from the nodes without it, restore it there, and add it again",
+                    "");
+        }
+        return new Concern(
+                "other-history",
+                "group %s did not begin with the same backup, members and engine on the nodes %s and %s, which have separate data"
+                        .formatted(group, peers.self(), peer),
+                "remove the wrong replica; a founder then adds it like the others, and any other node joins",
+                "");
     }
 
     /**
@@ -82,6 +134,7 @@ final class Admission {
         if (!frame.lineage().equals(lineage)) {
             return refuse(from, frame.lineage());
         }
+        strangers.remove(from);
         return !isJoining(applied) || frame.decided() >= joinedAt;
     }
 
@@ -98,6 +151,9 @@ final class Admission {
     }
 
     private boolean refuse(NodeId from, Lineage theirs) {
+        if (theirs.founders() != lineage.founders()) {
+            strangers.add(from);
+        }
         boolean isLater =
                 hasMet && theirs.founders() == lineage.founders() && theirs.life() > lineage.life();
 

@@ -52,6 +52,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     private final SharedParts node;
     private final ReplicaRuntime.Gate gate;
     private final GroupSettings settings;
+    private final PendingRestores restores;
     private final NodeLoop loop;
     private final SharedRepair repair;
     private final Map<Integer, HostedGroup> open = new ConcurrentHashMap<>();
@@ -87,10 +88,12 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         control,
                         SharedParts.backupsOf(plan));
         this.settings = new GroupSettings(environment.engines(), plan.engineSettings());
+        this.restores = new PendingRestores(node);
         this.loop =
                 new NodeLoop(
                         node,
                         open,
+                        restores,
                         () -> plan.balancesLeaders() && !settings.hasPriority(),
                         this::fail);
         this.repair = new SharedRepair(node, open::get, this::fail);
@@ -144,6 +147,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 group,
                 () -> {
                     Founding founding = settings.founding(engine, ofGroup, members);
+                    restores.refresh(group);
                     GroupFounding.store(group, founding, state.lastApplied(), node);
                     return start(build(group, state, Optional.empty()));
                 });
@@ -339,6 +343,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 group,
                 () -> {
                     node.catalog().remove(group);
+                    restores.refresh(group);
                     node.backups().ifPresent(scheduler -> scheduler.remove(group));
                     failRepair(group, invalid("group " + group + " was removed"));
                     return true;

@@ -30,6 +30,11 @@ final class GroupRestore {
         return hashOf(founding) ^ backup.hash().getLong(0);
     }
 
+    /** Whether a replica's group began with a backup. */
+    static boolean isRestored(StoredReplica replica) {
+        return replica.lineage().founders() != hashOf(replica.founding());
+    }
+
     /** The hash of a founding's members and engine. */
     static long hashOf(Founding founding) {
         return Lineage.hashOf(founding.members(), founding.engine());

@@ -100,6 +100,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         this.blank = state.blank();
         this.group = (blank.isPresent() ? builder : forApplication(builder, node, gate)).build();
         this.engine = (SwitchableEngine) group.engine();
+        group.addConcerns(() -> admission.concerns(engine.status()));
         parts.add(() -> onClosed.accept(this));
         parts.add(storage);
         parts.add(transport);

@@ -41,6 +41,7 @@ final class NodeLoop {
     private final WakeScheduler wakes;
     private final LeaderBalancer balancer;
     private final LogBudget logBudget;
+    private final PendingRestores restores;
     private final MemberRequests memberRequests;
     private final OpenResults results = new OpenResults();
     private final long boot;
@@ -56,10 +57,12 @@ final class NodeLoop {
     NodeLoop(
             SharedParts node,
             Map<Integer, HostedGroup> groups,
+            PendingRestores restores,
             BooleanSupplier balances,
             Consumer<ConsensusError> onFailure) {
         this.node = node;
         this.groups = groups;
+        this.restores = restores;
         this.boot = node.storage().storage().opening().getLeastSignificantBits();
         this.handshake =
                 new NodeHandshake(
@@ -212,6 +215,9 @@ final class NodeLoop {
         if (message instanceof NodeMessage.Heartbeat heartbeat && peer != null) {
             onHeartbeat(peer, heartbeat);
         }
+        if (message instanceof NodeMessage.Restoring restoring && peer != null) {
+            peer.onRestoring(restoring.groups());
+        }
         if (peer == null) {
             // A node that remembers an earlier boot of this one would drop the answer.
             handshake.introduceTo(envelope.from());
@@ -239,6 +245,7 @@ final class NodeLoop {
         node.control().loopAfter(node.tickNanos(), this::tick);
         long now = node.control().nanoTime();
         opening.onTick(groups.size());
+        restores.announce();
         greetPeers(now);
         memberRequests.onTick();
 

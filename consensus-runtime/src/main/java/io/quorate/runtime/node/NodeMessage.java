@@ -203,6 +203,19 @@ sealed interface NodeMessage {
         }
     }
 
+    /** Names the sender's {@link PendingRestores}. It is repeated while there are any. */
+    record Restoring(List<Integer> groups) implements NodeMessage {
+        @Override
+        public int kind() {
+            return 8;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            Heartbeat.writeGroups(out, groups);
+        }
+    }
+
     /**
      * @throws IllegalArgumentException if the kind is unknown or the payload is malformed
      */
@@ -247,6 +260,7 @@ sealed interface NodeMessage {
                                             Lineage.readFrom(in),
                                             new Membership(in.readLong(), Fields.members(in)),
                                             in.readLong());
+                            case 8 -> new Restoring(Heartbeat.readGroups(in));
                             default -> throw new IllegalArgumentException("kind " + kind);
                         });
     }

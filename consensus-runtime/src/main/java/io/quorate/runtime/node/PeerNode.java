@@ -19,6 +19,9 @@ final class PeerNode {
      */
     static final int SILENT_TICKS = 10;
 
+    /** How long a {@link NodeMessage.Restoring} holds. Loading a backup may pause its sender. */
+    private static final int RESTORING_TICKS = 5 * SILENT_TICKS;
+
     private final NodeId id;
     private final AtomicInteger silentTicks = new AtomicInteger(SILENT_TICKS);
     private volatile boolean knowsThisBoot;
@@ -28,6 +31,8 @@ final class PeerNode {
     private long boot;
     private int leading = -1;
     private Set<Integer> lagging = Set.of();
+    private volatile Set<Integer> restoring = Set.of();
+    private int restoringTicks;
 
     /**
      * The groups to list in {@link NodeMessage.Heartbeat#released}, each with the number of ticks
@@ -70,6 +75,9 @@ final class PeerNode {
      */
     boolean onTick(boolean hasAcknowledged, long nowNanos) {
         knowsThisBoot = hasAcknowledged;
+        if (restoringTicks > 0 && --restoringTicks == 0) {
+            restoring = Set.of();
+        }
         boolean wasAlive = isAlive;
         isAlive =
                 silentTicks.updateAndGet(ticks -> Math.min(SILENT_TICKS + 1, ticks + 1))
@@ -83,6 +91,15 @@ final class PeerNode {
     boolean onDown(long nowNanos) {
         silentTicks.set(SILENT_TICKS);
         return onTick(knowsThisBoot, nowNanos);
+    }
+
+    void onRestoring(List<Integer> groups) {
+        restoring = Set.copyOf(groups);
+        restoringTicks = RESTORING_TICKS;
+    }
+
+    boolean isRestoring(int group) {
+        return restoring.contains(group);
     }
 
     boolean isAlive() {

@@ -133,6 +133,12 @@ final class PeerNodes {
         return peer == null ? node.equals(self) : peer.isAlive();
     }
 
+    /** Whether a peer has lately named the group among its {@link PendingRestores}. */
+    boolean isRestoring(NodeId node, int group) {
+        PeerNode peer = peers.get(node);
+        return peer != null && peer.isRestoring(group);
+    }
+
     /** Whether a peer has acknowledged this node's boot. */
     boolean knowsThisBoot(NodeId node) {
         PeerNode peer = peers.get(node);

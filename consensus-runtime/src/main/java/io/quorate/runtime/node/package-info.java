@@ -13,7 +13,8 @@
  *       Lineage}. {@link SharedRepair} repairs the storage.
  *   <li>Work for all groups, in the {@code NodeLoop}: {@code WakeScheduler} wakes sleeping groups,
  *       {@code LeaderBalancer} spreads the leaders, and {@code LogBudget} bounds the log.
- *   <li>Between nodes: {@code Frame}, {@code NodeMessage}, {@code PeerNodes}, {@code Admission}.
+ *   <li>Between nodes: {@code Frame}, {@code NodeMessage}, {@code PeerNodes}, {@code Admission},
+ *       {@code PendingRestores}.
  *   <li>Joining, and changing members: {@code MemberRequests}, and at the leader {@code
  *       MemberChanges}.
  * </ul>

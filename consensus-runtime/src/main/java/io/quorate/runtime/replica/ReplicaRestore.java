@@ -7,6 +7,7 @@ import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.StagedBackup;
 import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.history.RestoreNotice;
 
 /** Begins a replica's storage with the backup that waits in its folder. */
 final class ReplicaRestore {
@@ -16,7 +17,7 @@ final class ReplicaRestore {
     /**
      * Does nothing unless there is a {@link StagedBackup}. Call it before the storage is opened.
      */
-    static void adopt(ReplicaPlan plan, boolean canChangeEngine) {
+    static void adopt(ReplicaPlan plan, boolean canChangeEngine, RestoreNotice notice) {
         StorageContext context = plan.storageContext();
         StagedBackup staged = new StagedBackup(context.directory(), 0);
         staged.requireNoOther();
@@ -32,6 +33,7 @@ final class ReplicaRestore {
                     .asException();
         }
         staged.requireEmpty(plan.stateMachine());
+        notice.start();
         BackupFile backup = staged.open();
         if (staged.isBegun()) {
             // The interrupted start may have had other members, or another engine.

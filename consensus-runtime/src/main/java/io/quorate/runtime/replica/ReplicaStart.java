@@ -25,6 +25,7 @@ import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.history.RestoreNotice;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.rejoin.JoinPointSource;
 import io.quorate.runtime.rejoin.Rejoin;
@@ -48,11 +49,13 @@ final class ReplicaStart {
     private final StorageContext context;
     private final Optional<LogRepair> repair;
     private final EngineFactory factory;
+    private final RestoreNotice notice;
 
     ReplicaStart(ReplicaPlan plan, Optional<LogRepair> repair) {
         this.plan = plan;
         this.context = plan.storageContext();
         this.repair = repair;
+        this.notice = new RestoreNotice(plan);
         this.factory = plan.engineFactory().orElseGet(() -> defaultFactory(plan.engine()));
     }
 
@@ -71,7 +74,13 @@ final class ReplicaStart {
     ReplicaRuntime.Group start() {
         // Before any file is touched, so that a mistake in the settings changes nothing.
         newScheduler().ifPresent(BackupScheduler::close);
-        ReplicaRestore.adopt(plan, factory instanceof SwitchableEngineFactory);
+        try (notice) {
+            ReplicaRestore.adopt(plan, factory instanceof SwitchableEngineFactory, notice);
+            return startOrRejoin();
+        }
+    }
+
+    private SingleGroup startOrRejoin() {
         if (factory instanceof SwitchableEngineFactory switchable
                 && plan.storage().survivesProcess()) {
             try {
@@ -109,7 +118,12 @@ final class ReplicaStart {
 
     private SingleGroup startRepaired(boolean mayRejoin) {
         return RepairedStart.run(
-                () -> OpenParts.open(parts -> open(parts, mayRejoin)),
+                () -> {
+                    // A repair or a rejoin needs the address.
+                    try (notice) {
+                        return OpenParts.open(parts -> open(parts, mayRejoin));
+                    }
+                },
                 repair.map(
                         found ->
                                 damage ->
@@ -126,6 +140,9 @@ final class ReplicaStart {
         HistoryStore store = historyIn(storage);
         if (mayRejoin && store.interruptedJoin().isPresent()) {
             throw new DataLost(store.interruptedJoin().get());
+        }
+        if (store.isRestored() && HistoryStore.idIn(storage).isEmpty()) {
+            notice.start();
         }
         store.followBoots(() -> logsIn(storage));
         HistoryGate gate = parts.add(gate(store));
@@ -145,6 +162,7 @@ final class ReplicaStart {
         group.addConcerns(() -> gate.status().concerns());
         group.addConcerns(() -> dataLoss(group));
         start(group, store.unusedHistory().filter(any -> mayRejoin));
+        notice.close();
         serveJoinPoints(group, gate, parts);
         if (mayRejoin && store.isEmpty() && storage.snapshots(0).current().isEmpty()) {
             connectWithoutData(group, gate, store);

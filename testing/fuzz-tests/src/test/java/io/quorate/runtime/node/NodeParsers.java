@@ -28,11 +28,12 @@ public final class NodeParsers {
                 message -> Parts.prefixed(message.kind(), Fields.write(message::writeTo)),
                 List.of(
                         new NodeMessage.Heartbeat(1, 2, List.of(3), List.of(4)),
-                                new NodeMessage.Join(1, 2, LINEAGE, MEMBERS.get(1)),
+                        new NodeMessage.Join(1, 2, LINEAGE, MEMBERS.get(1)),
                         new NodeMessage.Granted(2, LINEAGE, FOUNDING, 9),
-                                new NodeMessage.Refused(2, "why"),
+                        new NodeMessage.Refused(2, "why"),
                         new NodeMessage.Change(1, 2, LINEAGE, new MembershipChange(3, MEMBERS)),
-                                new NodeMessage.Stale(2, 3, 4)));
+                        new NodeMessage.Stale(2, 3, 4),
+                        new NodeMessage.Restoring(List.of(1, 2))));
     }
 
     public static Parser frames() {

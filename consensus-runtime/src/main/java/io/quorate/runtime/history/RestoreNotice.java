@@ -1,0 +1,71 @@
+package io.quorate.runtime.history;
+
+import io.quorate.api.Channel;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.StorageContext;
+import io.quorate.api.Transport;
+import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.host.BootTokens;
+import io.quorate.runtime.host.Lanes;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Speaks for a replica that loads a backup, until its {@link HistoryGate} starts. Its hellos say
+ * that the node has a state to begin with, and founds nothing yet. So empty peers wait, however
+ * long the loading takes. Used by the thread that starts the replica.
+ */
+public final class RestoreNotice implements AutoCloseable {
+
+    /** Stands for the {@link History#beginning} of a backup that has not been read yet. */
+    static final long LOADING = -1;
+
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final ReplicaRuntime.ReplicaPlan plan;
+    private final StorageContext context;
+    private final OpenParts parts = new OpenParts();
+
+    public RestoreNotice(ReplicaRuntime.ReplicaPlan plan) {
+        this.plan = plan;
+        this.context = plan.storageContext();
+    }
+
+    /** Takes the replica's address, and begins to send. Does nothing while it is sending. */
+    public void start() {
+        if (parts.areOpen()) {
+            return;
+        }
+        UUID boot = BootTokens.of(UUID.randomUUID());
+        Transport transport = parts.add(plan.transports().apply(boot, context.engine()));
+        transport.updatePeers(plan.members().members());
+        transport.start();
+        Hello hello =
+                new Hello(
+                        new History.NodeStorage(context.node(), boot),
+                        boot,
+                        Hello.NO_ECHO,
+                        transport.address(),
+                        false,
+                        new Hello.Fresh(List.of(), LOADING, GroupSettings.NONE, false));
+        repeat(hello, transport, parts.add(Lanes.withThreads("history-" + context.node())));
+    }
+
+    private void repeat(Hello hello, Transport transport, Lanes lanes) {
+        transport
+                .links()
+                .forEach(
+                        link ->
+                                transport.send(
+                                        Channel.MESSAGES,
+                                        hello.envelopeTo(link.peer(), context.cluster())));
+        lanes.loopAfter(INTERVAL_NANOS, () -> repeat(hello, transport, lanes));
+    }
+
+    /** Frees the address. Peers remember the last hello for some seconds. */
+    @Override
+    public void close() {
+        parts.close();
+    }
+}
