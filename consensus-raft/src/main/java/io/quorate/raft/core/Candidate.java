@@ -131,6 +131,9 @@ final class Candidate implements Role {
     void onPreVoted(NodeId rival, boolean hasNewerLog, Effects<RaftMessage> effects) {
         if (isInTurn && (hasNewerLog || rival.compareTo(node.self()) < 0)) {
             node.follow(Optional.empty(), effects);
+            if (node.role() instanceof Follower follower) {
+                follower.onYielded();
+            }
         }
     }
 

@@ -41,6 +41,8 @@ final class Follower implements Role {
     /** The ticks that {@link #preVoted} has added to the election timeout. */
     private long grantedTicks;
 
+    private boolean hasYielded;
+
     Follower(RaftNode node, Optional<NodeId> leader) {
         this.node = node;
         this.log = node.log();
@@ -333,5 +335,20 @@ final class Follower implements Role {
     @Override
     public void end(Effects<RaftMessage> effects) {
         refuseReads(effects);
+    }
+
+    /** Records that this node has ended its pre-vote for a rival's. */
+    void onYielded() {
+        hasYielded = true;
+    }
+
+    /**
+     * True once after that. In its next turn, it could count the rival's earlier grant, and split
+     * the vote.
+     */
+    boolean skipsTurn() {
+        boolean skips = hasYielded;
+        hasYielded = false;
+        return skips;
     }
 }

@@ -157,6 +157,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     public void onCampaign(int round, Effects<RaftMessage> effects) {
         if (node.config().elections().preVote()
                 && node.role().leader().isEmpty()
+                && !(node.role() instanceof Follower follower && follower.skipsTurn())
                 && Priority.takesTurn(round, node.config().elections().priority())
                 && node.eligibility().mayCampaign()) {
             node.campaign(effects);

@@ -50,6 +50,10 @@ class HintsTest {
         assertThat(node.receive(3, new RaftMessage.PreVote(2, 2, 1)).role())
                 .as("beside a newer log")
                 .isEqualTo("follower");
+        assertThat(node.step(new Input.Campaign<>(1)).role())
+                .as("in its next turn")
+                .isEqualTo("follower");
+        assertThat(node.step(new Input.Campaign<>(2)).role()).isEqualTo("pre-candidate");
     }
 
     @Test
