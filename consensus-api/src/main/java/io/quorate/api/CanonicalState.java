@@ -3,8 +3,6 @@ package io.quorate.api;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.util.concurrent.CompletionException;
 
 /**
  * A state machine that can write its state in a canonical form. Replicas then compare that form
@@ -31,22 +29,9 @@ public interface CanonicalState {
     static void write(CanonicalState state, OutputStream out) throws IOException {
         DataOutputStream data = new DataOutputStream(out);
         if (state instanceof TypedStateMachine<?, ?> typed) {
-            try {
-                typed.runQuery(() -> writeUnchecked(state, data)).toCompletableFuture().join();
-            } catch (CompletionException e) {
-                throw new IOException(e.getCause());
-            }
+            typed.writeLocked(state, data);
         } else {
             state.writeCanonical(data);
-        }
-    }
-
-    private static int writeUnchecked(CanonicalState state, DataOutputStream out) {
-        try {
-            state.writeCanonical(out);
-            return out.size();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

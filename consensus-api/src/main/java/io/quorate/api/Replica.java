@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * try (Replica replica =
  *         Replica.builder(NodeId.of(1), members, Path.of("data"), counter)
  *                 .engine("raft")
- *                 .transport("grpc")
+ *                 .transport("grpc", Map.of("insecure", "true")) // no TLS: trusted networks only
  *                 .start()) {
  *     Bytes result = replica.submit(Bytes.utf8("add 1")).toCompletableFuture().join();
  * }

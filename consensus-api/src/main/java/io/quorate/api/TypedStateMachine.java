@@ -324,6 +324,19 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         }
     }
 
+    /** Writes the canonical form while no query runs. */
+    final void writeLocked(CanonicalState self, DataOutputStream out) throws IOException {
+        lock.lock();
+        try {
+            checkIntact();
+            self.writeCanonical(out);
+        } catch (RuntimeException | Error e) {
+            throw new IOException(e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Runs a query while no other method of this state machine runs. */
     final <T> CompletionStage<T> runQuery(Supplier<T> query, Executor executor) {
         return lock.query(
