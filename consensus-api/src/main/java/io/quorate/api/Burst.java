@@ -2,6 +2,7 @@ package io.quorate.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ public final class Burst {
 
     private final List<Runnable> deferred = new ArrayList<>();
 
+    private boolean hasEnded;
+
     private Burst() {}
 
     /**
@@ -27,13 +30,25 @@ public final class Burst {
             calls.run();
             return;
         }
+        new Burst().enclose(calls);
+    }
+
+    /**
+     * Internal. Runs calls that may block as a burst. They get a task by which another thread can
+     * end it early.
+     */
+    public static void runEndable(Consumer<Runnable> calls) {
         Burst burst = new Burst();
-        CURRENT.set(burst);
+        burst.enclose(() -> calls.accept(burst::end));
+    }
+
+    private void enclose(Runnable calls) {
+        CURRENT.set(this);
         try {
             calls.run();
         } finally {
-            CURRENT.remove();
-            burst.end(0);
+            CURRENT.set(null);
+            end();
         }
     }
 
@@ -45,15 +60,25 @@ public final class Burst {
      */
     public static boolean atEnd(Runnable task) {
         Burst burst = CURRENT.get();
-        if (burst == null) {
-            return false;
+        return burst != null && burst.defer(task);
+    }
+
+    private synchronized boolean defer(Runnable task) {
+        return !hasEnded && deferred.add(task);
+    }
+
+    private void end() {
+        synchronized (this) {
+            if (hasEnded) {
+                return;
+            }
+            hasEnded = true;
         }
-        burst.deferred.add(task);
-        return true;
+        runDeferred(0);
     }
 
     /** Runs the deferred tasks from index {@code from} on, even if one of them throws. */
-    private void end(int from) {
+    private void runDeferred(int from) {
         int next = from;
         try {
             while (next < deferred.size()) {
@@ -62,7 +87,7 @@ public final class Burst {
             }
         } finally {
             if (next < deferred.size()) {
-                end(next);
+                runDeferred(next);
             }
         }
     }

@@ -56,6 +56,11 @@ final class StateLock {
         permit.acquireUninterruptibly();
     }
 
+    /** A thread that waits in {@link #lock} has priority. It runs the queries when it unlocks. */
+    private boolean tryLock() {
+        return !permit.hasQueuedThreads() && permit.tryAcquire();
+    }
+
     void unlock() {
         permit.release();
         runQueries();
@@ -65,6 +70,15 @@ final class StateLock {
      * @param executor runs the next turn if this query is left over from one
      */
     <T> CompletionStage<T> query(Supplier<T> body, Executor executor) {
+        if (peek() == null && tryLock()) {
+            try {
+                return CompletableFuture.completedFuture(body.get());
+            } catch (RuntimeException | Error e) {
+                return CompletableFuture.failedFuture(e);
+            } finally {
+                unlock();
+            }
+        }
         Query<T> query = new Query<>(body, executor, System.nanoTime(), new CompletableFuture<>());
         synchronized (this) {
             if (queries.size() < QUERIES_MAX && detector.admits(queries.size())) {
@@ -82,9 +96,7 @@ final class StateLock {
      * the lock is released, so callbacks may queue further queries.
      */
     private void runQueries() {
-        // A thread that is waiting in lock() has priority. It runs the remaining queries when it
-        // unlocks.
-        if (peek() == null || permit.hasQueuedThreads() || !permit.tryAcquire()) {
+        if (peek() == null || !tryLock()) {
             return;
         }
         List<Runnable> completions = new ArrayList<>();

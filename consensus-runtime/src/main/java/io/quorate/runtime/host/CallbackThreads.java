@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallbackThreads implements Callbacks, AutoCloseable {
 
+    /** Results up to this size count as memory only once they pile up. */
+    private static final int SMALL_BYTES = 1 << 10;
+
     private static final int BLOCKED_THREADS_MAX = 64;
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -59,20 +62,23 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
 
     private void enqueue(@Nullable Callback origin, Runnable task, int bytes) {
         Callback waiter = origin == null ? null : origin.firstRunning();
-        boolean isCounted = memory.tryAdd(bytes);
-        if (!isCounted) {
-            uncounted.incrementAndGet();
-        }
         CallbackLane lane = waiter == null ? results : waiter.ownLane();
-        lane.execute(
-                () -> {
-                    if (isCounted) {
-                        memory.remove(bytes);
-                    } else {
-                        uncounted.decrementAndGet();
-                    }
-                    new Callback(waiter).run(task);
-                });
+        Runnable action = bytes > SMALL_BYTES || lane.isBehind() ? counted(task, bytes) : task;
+        lane.execute(() -> new Callback(waiter).run(action));
+    }
+
+    private Runnable counted(Runnable task, int bytes) {
+        if (memory.tryAdd(bytes)) {
+            return () -> {
+                memory.remove(bytes);
+                task.run();
+            };
+        }
+        uncounted.incrementAndGet();
+        return () -> {
+            uncounted.decrementAndGet();
+            task.run();
+        };
     }
 
     @Override
