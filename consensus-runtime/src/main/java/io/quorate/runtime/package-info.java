@@ -13,7 +13,8 @@
  *   <li>An engine: {@code core} has building blocks for cores, {@code host} runs a core, and {@code
  *       storage} has the log and the snapshots.
  *   <li>A replica: {@code group} assembles it, {@code session} implements {@code submit}, {@code
- *       generation} changes its engine, and {@code replica} connects it to the API.
+ *       admission} refuses an overload, {@code generation} changes its engine, and {@code replica}
+ *       connects it to the API.
  *   <li>Between replicas: {@code peer} carries requests, {@code forward} work for the leader, and
  *       {@code transfer} snapshots.
  *   <li>Protecting the data: {@code history} keeps groups apart, {@code digest} compares states,

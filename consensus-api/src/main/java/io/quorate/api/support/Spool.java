@@ -1,9 +1,9 @@
 package io.quorate.api.support;
 
-import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public final class Spool extends OutputStream {
     /**
      * @param bytes null if they are in the file
      */
-    private record Block(@Nullable Bytes bytes, long checksum) {}
+    private record Block(@Nullable ByteBuffer bytes, long checksum) {}
 
     private final SpoolFolder folder = SpoolFolder.current();
     private final LongSupplier freeHeapBytes;
@@ -85,7 +85,7 @@ public final class Spool extends OutputStream {
             }
         }
         heapBytes += BLOCK_BYTES;
-        return new Block(Bytes.wrap(tail.clone()), 0);
+        return new Block(ByteBuffer.wrap(tail.clone()), 0);
     }
 
     private void writeTail() throws IOException {
@@ -172,7 +172,7 @@ public final class Spool extends OutputStream {
         private void fill(int index) throws IOException {
             Block block = blocks.get(index);
             if (block.bytes != null) {
-                block.bytes.copyTo(buffer, 0);
+                block.bytes.get(0, buffer);
                 return;
             }
             Channels.newInputStream(Objects.requireNonNull(file).position(offsetOf(index)))

@@ -1,5 +1,5 @@
 /**
- * File handling that Quorate's modules share. It depends on no library, and is not part of the
+ * Files and limits that Quorate's modules share. It depends on no library, and is not part of the
  * contracts for engines, transports, storages or state machines.
  *
  * <p>Begin at {@link DurableFiles}, which writes files that survive a power failure.
@@ -8,6 +8,7 @@
  *   <li>{@link Reloadable} reads files that change while a node runs, such as certificates and
  *       tokens.
  *   <li>A {@link Spool} holds a saved state outside the heap, in a {@link SpoolFolder}.
+ *   <li>{@link RateWindow} bounds what is in flight, and {@link OverloadDetector} what waits.
  * </ul>
  */
 @NullMarked

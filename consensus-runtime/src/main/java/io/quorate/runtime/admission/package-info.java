@@ -5,7 +5,7 @@
  * {@link io.quorate.runtime.admission.PendingLimit} bounds the memory of those that wait, and
  * {@link io.quorate.api.support.OverloadDetector} tells an overload from a burst. {@link
  * io.quorate.runtime.admission.AdmissionQueue} combines them for single attempts, and the {@code
- * Submitter} for commands that are retried.
+ * session.Submitter} for commands that are retried.
  */
 @NullMarked
 package io.quorate.runtime.admission;

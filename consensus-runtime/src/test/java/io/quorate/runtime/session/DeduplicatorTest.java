@@ -263,7 +263,7 @@ class DeduplicatorTest {
     void aStateThatLostItsRowsAndAnUnknownCommandStopTheReplica() {
         assertThatThrownBy(() -> call(1_000, 1, null, PAY))
                 .hasMessageContaining("lost its session rows");
-        assertThatThrownBy(() -> apply(SessionCommand.MARK.concat(Bytes.wrap(new byte[] {9}))))
+        assertThatThrownBy(() -> apply(SessionCommand.MARK.concat(Bytes.wrap(new byte[] {99}))))
                 .hasMessageContaining("newer version");
     }
 

@@ -37,7 +37,7 @@ class OverloadSimulationTest {
                         "size > 0"),
                 new PlantedMistake(
                         "the window ignores the round trip",
-                        "host/ApplyCost",
+                        "support/ApplyCost",
                         "roundTripNanos = nanos;",
                         ""),
                 new PlantedMistake(

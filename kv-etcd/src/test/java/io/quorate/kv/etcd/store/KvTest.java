@@ -166,7 +166,7 @@ class KvTest {
 
         assertThat(puts.stream().map(put -> node.await(put).getHeader().getRevision()))
                 .containsExactlyElementsOf(LongStream.rangeClosed(2, 201).boxed().toList());
-        assertThat(node.writeCalls).isEqualTo(1);
+        assertThat(node.writeCalls).as("windows of 64, 64 and 128").isEqualTo(3);
     }
 
     @Test
