@@ -115,7 +115,8 @@ record Relay<Q extends Message, A extends Message>(
                                                 + link.problem()
                                                         .map(problem -> ": " + problem)
                                                         .orElse(""))
-                        .orElse("it hangs, or has not joined the group");
+                        .orElse(
+                                "it hangs, or has not joined the group; a large state may need a longer --timeout");
         return new CallFailure(
                 ErrorCode.UNAVAILABLE,
                 "node %s does not answer node %s: %s"
