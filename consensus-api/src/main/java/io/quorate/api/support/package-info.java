@@ -8,7 +8,8 @@
  *   <li>{@link Reloadable} reads files that change while a node runs, such as certificates and
  *       tokens.
  *   <li>A {@link Spool} holds a saved state outside the heap, in a {@link SpoolFolder}.
- *   <li>{@link RateWindow} bounds what is in flight, and {@link OverloadDetector} what waits.
+ *   <li>{@link ApplyCost} and {@link RateWindow} bound what is in flight, and {@link
+ *       OverloadDetector} what waits.
  * </ul>
  */
 @NullMarked

@@ -1,8 +1,8 @@
 package io.quorate.runtime.admission;
 
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.support.ApplyCost;
 import io.quorate.api.support.RateWindow;
-import io.quorate.runtime.support.ApplyCost;
 import java.time.Duration;
 
 /**

@@ -155,8 +155,7 @@ final class ClientSession {
                 Run.of(
                         id,
                         last,
-                        new SessionCommand.Call(
-                                        confirmedMillis, id, last, last, null, Bytes.EMPTY, false)
+                        new SessionCommand.Call(confirmedMillis, id, last, last, null, Bytes.EMPTY)
                                 .encode()));
     }
 

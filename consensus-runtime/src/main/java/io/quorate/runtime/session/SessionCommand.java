@@ -72,6 +72,17 @@ sealed interface SessionCommand {
             boolean isOrdered)
             implements SessionCommand {
 
+        /** A call without order, which every release applies. */
+        public Call(
+                long timeMillis,
+                long session,
+                long sequence,
+                long acknowledged,
+                @Nullable Key key,
+                Bytes command) {
+            this(timeMillis, session, sequence, acknowledged, key, command, false);
+        }
+
         private byte kind() {
             if (isOrdered) {
                 return key == null ? ORDERED_CALL : ORDERED_KEYED_CALL;

@@ -37,8 +37,8 @@ class OverloadSimulationTest {
                         "size > 0"),
                 new PlantedMistake(
                         "the window ignores the round trip",
-                        "support/ApplyCost",
-                        "roundTripNanos = nanos;",
+                        "host/CoreLoop",
+                        "pipeline.cost().onRoundTrip(roundTripNanos());",
                         ""),
                 new PlantedMistake(
                         "new commands join an overloaded queue",

@@ -1,4 +1,4 @@
-package io.quorate.runtime.support;
+package io.quorate.api.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,5 @@
-package io.quorate.runtime.support;
+package io.quorate.api.support;
 
-import io.quorate.api.ConsensusEngine;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -39,7 +38,7 @@ public final class ApplyCost {
     }
 
     /** Empty for an engine that does not measure it. */
-    public static Optional<ApplyCost> of(ConsensusEngine engine) {
+    public static Optional<ApplyCost> of(Object engine) {
         return engine instanceof Source source ? source.applyCost() : Optional.empty();
     }
 
