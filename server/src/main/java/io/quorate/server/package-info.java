@@ -4,8 +4,9 @@
  *
  * <ul>
  *   <li>Start and stop: {@code config} reads the settings, and {@code dialect} those of other
- *       programs. {@code lifecycle} has the container, which creates the parts of the {@code node}
- *       and of its {@code group}. {@code thread} has the threads.
+ *       programs. {@code lifecycle} has the container, which creates the parts of the {@code node}.
+ *       {@code replica} builds each replica around its {@code group}. {@code thread} has the
+ *       threads.
  *   <li>A client's call: {@code frontend}, then {@code access}, {@code forward} and {@code kv}.
  *   <li>Users: {@code users}, {@code credentials}, {@code audit}.
  *   <li>Among the members: {@code peer} exchanges their reports, {@code clock} compares their
@@ -16,7 +17,7 @@
  *   <li>Namespaces: {@code catalog} lists them, {@code placement} changes them, {@code namespace}
  *       runs their replicas, and {@code route} and {@code tunnel} bring clients there.
  *   <li>For operators: {@code admin}, {@code status}, {@code writable}, {@code observe}, {@code
- *       http}, {@code meter}, {@code top}, {@code log}.
+ *       overview}, {@code http}, {@code meter}, {@code top}, {@code log}.
  * </ul>
  */
 @NullMarked

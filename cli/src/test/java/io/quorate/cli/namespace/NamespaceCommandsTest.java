@@ -3,9 +3,9 @@ package io.quorate.cli.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Cli;
-import io.quorate.server.catalog.OpenNamespaces;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.replica.OpenNamespaces;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

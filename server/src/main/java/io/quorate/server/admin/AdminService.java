@@ -3,31 +3,20 @@ package io.quorate.server.admin;
 import io.quorate.admin.service.AdminAnswers;
 import io.quorate.api.Member;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvService;
 import io.quorate.runtime.group.Group;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
-import io.quorate.server.lifecycle.Replicated;
-import io.quorate.server.placement.NamespaceCalls;
 import io.quorate.server.program.NewcomerCheck;
-import jakarta.inject.Singleton;
-import java.util.Optional;
 
 /**
  * Serves the calls of operators at a node of a cluster. It does no authorization: the {@code Gate}
  * has done that before a call gets here. A follower redirects to the leader.
  */
-@Singleton
-@Replicated
 public final class AdminService {
 
     private final MethodTable table = new MethodTable(new Failures(Member::clientAddress));
 
-    AdminService(
-            Group group,
-            Backups backups,
-            NewcomerCheck newcomers,
-            Optional<NamespaceCalls> namespaces) {
+    public AdminService(Group group, Backups backups, NewcomerCheck newcomers) {
         group.leader().checkNewcomers(newcomers::check);
         AdminAnswers answers = new AdminAnswers(group, group.leader());
         table.onCall(KvMethod.MEMBERS, answers::members);
@@ -37,12 +26,9 @@ public final class AdminService {
         table.onCall(KvMethod.TAKE_SNAPSHOT, request -> answers.takeSnapshot());
         table.onCall(KvMethod.FOUND, answers::found);
         backups.addTo(table);
-        namespaces.ifPresentOrElse(
-                calls -> calls.addTo(table), () -> NamespaceCalls.refuseIn(table));
-        namespaces.ifPresent(calls -> group.leader().checkLeavers(calls::checkLeaver));
     }
 
-    public KvService calls() {
+    public MethodTable calls() {
         return table;
     }
 }

@@ -21,10 +21,8 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
-import jakarta.inject.Singleton;
 
 /** Sends backups of this node's state, in a cluster or standalone. */
-@Singleton
 public final class Backups {
 
     private final BackupTaker taker;
@@ -33,7 +31,7 @@ public final class Backups {
     private final VersionedStore store;
     private final Transfers.Limit limit = BackupSender.newLimit();
 
-    Backups(
+    public Backups(
             NodeConfig config,
             ConsensusEngine engine,
             VersionedStore store,

@@ -7,8 +7,6 @@ import io.quorate.kv.v1.StateReply;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.SwitchableEngine;
-import io.quorate.server.lifecycle.Replicated;
-import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,9 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends a {@link JoinPoint} and its state from the leader to a learner that has lost its data. */
-@Singleton
-@Replicated
-final class JoinPoints {
+public final class JoinPoints {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinPoints.class);
 
@@ -36,7 +32,7 @@ final class JoinPoints {
     private final SwitchableEngine engine;
     private final Engines engines;
 
-    JoinPoints(SwitchableEngine engine, Engines engines) {
+    public JoinPoints(SwitchableEngine engine, Engines engines) {
         this.engine = engine;
         this.engines = engines;
     }

@@ -15,12 +15,10 @@ import io.quorate.kv.v1.StateRequest;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
-import jakarta.inject.Singleton;
 import java.io.OutputStream;
 import java.util.Optional;
 
 /** Sends this node's state over a client port, for a backup or for the rebuild of a peer. */
-@Singleton
 public final class StateSender implements NodeService {
 
     private final ReplicatedDatabase database;
@@ -28,7 +26,7 @@ public final class StateSender implements NodeService {
     private final Limit rebuilds = new Limit("states being sent", 1);
     private final Transfers transfers = new Transfers();
 
-    StateSender(ReplicatedDatabase database, Optional<JoinPoints> joinPoints) {
+    public StateSender(ReplicatedDatabase database, Optional<JoinPoints> joinPoints) {
         this.joinPoints = joinPoints;
         this.database = database;
     }

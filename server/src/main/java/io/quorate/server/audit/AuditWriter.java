@@ -2,7 +2,6 @@ package io.quorate.server.audit;
 
 import io.quorate.server.config.AuditConfig;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -19,8 +18,7 @@ import org.slf4j.LoggerFactory;
  * node's log, as a warning if the file could not take it.
  */
 @Singleton
-@NodeWide
-final class AuditWriter {
+public final class AuditWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeAudit.class);
 

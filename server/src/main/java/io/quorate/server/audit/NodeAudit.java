@@ -8,11 +8,9 @@ import io.quorate.kv.protocol.access.Refusal;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.state.VersionedStore;
-import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +21,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /** The audit log of one namespace at a node, as JSON lines. */
-@Singleton
 public final class NodeAudit implements AuditLog, NodeService {
 
     private static final long PERIOD_MILLIS = 10_000;
@@ -45,18 +42,21 @@ public final class NodeAudit implements AuditLog, NodeService {
 
     private final AtomicBoolean isPeriodOpen = new AtomicBoolean();
 
-    NodeAudit(
+    public NodeAudit(
             NodeConfig config,
             VersionedStore store,
             Scheduler scheduler,
-            Optional<AuditWriter> own,
-            Optional<NamespaceHome> home) {
+            AuditWriter writer,
+            String namespace) {
         this.self = config.self();
         this.version = store::version;
         this.scheduler = scheduler;
-        this.writer = own.orElseGet(() -> home.orElseThrow().node().getBean(AuditWriter.class));
-        this.namespace = home.map(NamespaceHome::name).orElse(NamespaceRouter.DEFAULT);
-        this.tenantBudget = home.map(further -> new LineBudgets());
+        this.writer = writer;
+        this.namespace = namespace;
+        this.tenantBudget =
+                namespace.equals(NamespaceRouter.DEFAULT)
+                        ? Optional.empty()
+                        : Optional.of(new LineBudgets());
     }
 
     @Override

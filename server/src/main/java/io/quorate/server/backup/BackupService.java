@@ -5,35 +5,37 @@ import io.quorate.admin.status.StatusNotes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.history.HistoryGate;
+import io.quorate.server.clock.Clocks;
 import io.quorate.server.digest.Digests;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.StatusPart;
-import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.Optional;
 
 /** Starts the scheduled backups once the engine runs, and reports them in the status. */
-@Singleton
-final class BackupService implements NodeService, StatusPart {
+public final class BackupService implements NodeService, StatusPart {
     private final NodeBackups backups;
     private final ConsensusEngine engine;
     private final Optional<HistoryGate> gate;
     private final Digests digests;
+    private final Clocks clocks;
 
-    BackupService(
+    public BackupService(
             NodeBackups backups,
             ConsensusEngine engine,
             Optional<HistoryGate> gate,
-            Digests digests) {
+            Digests digests,
+            Clocks clocks) {
         this.backups = backups;
         this.engine = engine;
         this.gate = gate;
         this.digests = digests;
+        this.clocks = clocks;
     }
 
     @Override
     public void start() {
-        backups.start(engine, gate, digests);
+        backups.start(engine, gate, digests, clocks);
     }
 
     @Override

@@ -6,16 +6,14 @@ import io.quorate.backup.schedule.SchedulerProvider;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 
 /** What the metrics show of the scheduled backups. Any thread may call it. */
-@Singleton
 public final class BackupValues {
     private final NodeBackups backups;
     private final Optional<Settings> settings;
 
-    BackupValues(NodeBackups backups, NodeConfig config) {
+    public BackupValues(NodeBackups backups, NodeConfig config) {
         this.backups = backups;
         this.settings =
                 BackupConfig.location(config.values())

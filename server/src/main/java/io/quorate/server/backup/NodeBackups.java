@@ -1,6 +1,5 @@
 package io.quorate.server.backup;
 
-import io.micronaut.context.BeanProvider;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
@@ -43,9 +42,6 @@ public final class NodeBackups implements AutoCloseable {
     private final NodeConfig config;
     private final VersionedStore store;
 
-    /** Created after the engine, which needs this bean. */
-    private final BeanProvider<Clocks> clocks;
-
     private final OpenParts parts = new OpenParts();
 
     /** Those from {@link #forNamespace} that are open. */
@@ -64,11 +60,8 @@ public final class NodeBackups implements AutoCloseable {
      * @param scheduler is closed with this object
      */
     public NodeBackups(
-            NodeConfig config,
-            Optional<BackupScheduler> scheduler,
-            VersionedStore store,
-            BeanProvider<Clocks> clocks) {
-        this(config, scheduler, store, clocks, Optional.empty());
+            NodeConfig config, Optional<BackupScheduler> scheduler, VersionedStore store) {
+        this(config, scheduler, store, Optional.empty());
         scheduler.ifPresent(parts::add);
     }
 
@@ -76,11 +69,10 @@ public final class NodeBackups implements AutoCloseable {
             NodeConfig config,
             Optional<BackupScheduler> scheduler,
             VersionedStore store,
-            BeanProvider<Clocks> clocks,
             Optional<Supplier<Namespace>> namespace) {
         this.config = config;
         this.store = store;
-        this.clocks = clocks;
+
         this.scheduler = scheduler;
         this.namespace = namespace;
     }
@@ -88,10 +80,8 @@ public final class NodeBackups implements AutoCloseable {
     /**
      * The backups of a further namespace, which share the threads and the spool's space of these.
      */
-    public NodeBackups forNamespace(
-            Supplier<Namespace> entry, VersionedStore itsStore, BeanProvider<Clocks> itsClocks) {
-        NodeBackups added =
-                new NodeBackups(config, scheduler, itsStore, itsClocks, Optional.of(entry));
+    public NodeBackups forNamespace(Supplier<Namespace> entry, VersionedStore itsStore) {
+        NodeBackups added = new NodeBackups(config, scheduler, itsStore, Optional.of(entry));
         further.add(added);
         added.parts.add(() -> further.remove(added));
         return added;
@@ -183,8 +173,8 @@ public final class NodeBackups implements AutoCloseable {
      *
      * @param gate empty on a standalone node
      */
-    void start(ConsensusEngine engine, Optional<HistoryGate> gate, Digests digests) {
-        backup().ifPresent(added -> added.start(new Subject(engine, gate, digests)));
+    void start(ConsensusEngine engine, Optional<HistoryGate> gate, Digests digests, Clocks time) {
+        backup().ifPresent(added -> added.start(new Subject(engine, gate, digests, time)));
     }
 
     Optional<ScheduledBackup> backup() {
@@ -202,15 +192,16 @@ public final class NodeBackups implements AutoCloseable {
         private final Digests digests;
         private final DestructiveRequests destructive =
                 new DestructiveRequests(store.programs().available());
-        private final Clocks time = clocks.get();
+        private final Clocks time;
 
         /** Outlasts the namespace's deletion, after which its last commands are uploaded. */
         private volatile Optional<Namespace> readyEntry = Optional.empty();
 
-        Subject(ConsensusEngine engine, Optional<HistoryGate> gate, Digests digests) {
+        Subject(ConsensusEngine engine, Optional<HistoryGate> gate, Digests digests, Clocks time) {
             this.engine = engine;
             this.gate = gate;
             this.digests = digests;
+            this.time = time;
         }
 
         @Override

@@ -9,7 +9,6 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.Features;
 import io.quorate.server.record.RecordCalls;
@@ -35,7 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 @Singleton
 @Replicated
-@NodeWide
 public final class Catalog implements NodeService {
 
     private static final Logger LOG = LoggerFactory.getLogger(Catalog.class);

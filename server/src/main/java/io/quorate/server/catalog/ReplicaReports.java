@@ -3,7 +3,6 @@ package io.quorate.server.catalog;
 import com.google.common.collect.Maps;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.NodeId;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NamespaceInfo;
@@ -14,7 +13,6 @@ import java.util.function.Supplier;
 /** What all nodes have last reported of their replicas of namespaces. Thread-safe. */
 @Singleton
 @Replicated
-@NodeWide
 public final class ReplicaReports {
 
     private final NodeId self;

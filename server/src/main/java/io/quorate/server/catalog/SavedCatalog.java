@@ -6,7 +6,6 @@ import io.quorate.api.support.DurableFiles;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
@@ -30,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 @Singleton
 @Replicated
-@NodeWide
 final class SavedCatalog implements NodeService {
     static final String FILE = "catalog";
 

@@ -8,7 +8,6 @@ import io.quorate.api.NodeId;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import jakarta.inject.Singleton;
@@ -19,7 +18,6 @@ import java.util.function.Supplier;
 
 /** Reports certificates that expire, and changed credentials that the node cannot use. */
 @Singleton
-@NodeWide
 final class CredentialReport implements StatusPart {
 
     private final NodeId self;

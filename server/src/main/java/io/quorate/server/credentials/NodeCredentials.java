@@ -11,7 +11,6 @@ import io.quorate.kv.protocol.LoadedTls;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
@@ -28,7 +27,6 @@ import org.slf4j.LoggerFactory;
  * used, its previous content stays in use.
  */
 @Singleton
-@NodeWide
 public final class NodeCredentials implements NodeService {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCredentials.class);

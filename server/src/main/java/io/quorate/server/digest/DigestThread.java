@@ -2,15 +2,11 @@ package io.quorate.server.digest;
 
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.DaemonThreads;
-import jakarta.inject.Named;
-import jakarta.inject.Singleton;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 
 /** The thread that hashes states for {@link Digests}. */
-@Singleton
-@Named(Digests.EXECUTOR)
-final class DigestThread implements Executor, NodeService {
+public final class DigestThread implements Executor, NodeService {
     private final ExecutorService thread = DaemonThreads.whileNeeded("digests");
 
     @Override

@@ -10,26 +10,18 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Named;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /** The latest digests of this replica's state. A standalone node takes none. */
-@Singleton
 public final class Digests implements NodeInfoPart {
-    /** The name of the executor that hashes states. Hashing a large state takes minutes. */
-    public static final String EXECUTOR = "digests";
 
     private final Optional<IntervalDigests> digests;
 
     public Digests(
-            NodeConfig config,
-            VersionedStore store,
-            @Named(EXECUTOR) Executor executor,
-            Scheduler scheduler) {
+            NodeConfig config, VersionedStore store, Executor executor, Scheduler scheduler) {
         this.digests =
                 config.digestInterval() == 0
                         ? Optional.empty()

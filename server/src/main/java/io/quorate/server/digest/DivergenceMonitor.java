@@ -1,7 +1,5 @@
 package io.quorate.server.digest;
 
-import io.micronaut.core.annotation.Order;
-import io.micronaut.core.order.Ordered;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
@@ -14,7 +12,6 @@ import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -23,8 +20,6 @@ import java.util.function.Consumer;
  * Runs the {@link DivergenceCheck} once a second. Once this replica has diverged, its database
  * refuses every request.
  */
-@Singleton
-@Order(Ordered.LOWEST_PRECEDENCE)
 public final class DivergenceMonitor implements NodeService, StatusPart {
     private static final long PERIOD_MILLIS = 1_000;
 

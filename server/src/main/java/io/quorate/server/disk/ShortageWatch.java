@@ -9,7 +9,6 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.StopSignal;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
@@ -18,8 +17,7 @@ import java.util.Optional;
  * does not: an exhausted quota, or a lack of inodes. Stops the node with {@link
  * ConsensusError.DiskFull} when the store needs a restart to write again.
  */
-@Singleton
-final class ShortageWatch implements NodeService {
+public final class ShortageWatch implements NodeService {
 
     private static final long PERIOD_MILLIS = 1_000;
 
@@ -29,7 +27,7 @@ final class ShortageWatch implements NodeService {
     private final Scheduler scheduler;
     private final StopSignal stop;
 
-    ShortageWatch(
+    public ShortageWatch(
             KvStore store,
             Optional<StoredGroup> log,
             DiskMonitor disk,

@@ -11,12 +11,9 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 import java.io.UncheckedIOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -26,9 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Reports a concern if this node's snapshots fail, or will fail for lack of space, since its log
  * then grows until the disk is full. A damaged snapshot is reported too, and replaced.
  */
-@Singleton
-@Replicated
-final class SnapshotWatch implements NodeService, StatusPart {
+public final class SnapshotWatch implements NodeService, StatusPart {
 
     private static final long SPACE_PERIOD_MILLIS = 1_000;
     private static final long DAMAGE_PERIOD_MILLIS = 1_000;
@@ -51,8 +46,7 @@ final class SnapshotWatch implements NodeService, StatusPart {
     private volatile boolean isDamaged;
     private volatile @Nullable Failure failure;
 
-    @Inject
-    SnapshotWatch(
+    public SnapshotWatch(
             NodeId self,
             SwitchableEngine engine,
             StoredGroup log,

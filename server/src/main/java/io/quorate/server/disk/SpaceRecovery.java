@@ -8,8 +8,6 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -22,8 +20,7 @@ import org.slf4j.LoggerFactory;
  * files, in the snapshot and in the log. So the store is compacted first, and then a new snapshot
  * replaces the old one and the log.
  */
-@Singleton
-final class SpaceRecovery implements NodeService {
+public final class SpaceRecovery implements NodeService {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceRecovery.class);
 
@@ -58,8 +55,7 @@ final class SpaceRecovery implements NodeService {
     private long triedPosition;
     private boolean isSnapshotDue;
 
-    @Inject
-    SpaceRecovery(
+    public SpaceRecovery(
             NodeConfig config,
             DiskMonitor disk,
             KvStore store,

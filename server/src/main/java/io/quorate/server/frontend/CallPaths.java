@@ -6,7 +6,6 @@ import io.quorate.server.forward.ForwardingService;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.writable.DryRuns;
-import jakarta.inject.Singleton;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
@@ -15,8 +14,7 @@ import java.util.function.BooleanSupplier;
  * the leader, then the handlers. {@link Admission} puts the meters and the access check in front of
  * that chain.
  */
-@Singleton
-final class CallPaths {
+public final class CallPaths {
 
     /**
      * The services for the callers of one protocol.
@@ -43,7 +41,7 @@ final class CallPaths {
     private final DryRuns dryRuns;
     private final WriteAdmission writes;
 
-    CallPaths(KvGroup group, NodeCalls nodeCalls, DryRuns dryRuns) {
+    public CallPaths(KvGroup group, NodeCalls nodeCalls, DryRuns dryRuns) {
         this.group = group;
         this.nodeCalls = nodeCalls;
         this.dryRuns = dryRuns;

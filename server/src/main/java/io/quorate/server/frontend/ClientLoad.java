@@ -8,7 +8,6 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
@@ -21,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * reached.
  */
 @Singleton
-@NodeWide
 final class ClientLoad implements NodeService, StatusPart {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientLoad.class);

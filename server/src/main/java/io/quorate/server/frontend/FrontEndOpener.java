@@ -7,7 +7,7 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 
 /** What the front ends of {@code default} and those of a further namespace differ in. */
-interface FrontEndOpener {
+public interface FrontEndOpener {
     KvFrontEnd open(String protocol, FrontEndContext context);
 
     NamespaceRouter router();

@@ -19,14 +19,12 @@ import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.OpenPorts;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Opens a front end for each client protocol that has an address in the config. */
-@Singleton
 public final class FrontEnds implements NodeService {
 
     /** How many bytes a request may have in addition to the largest allowed command. */
@@ -50,16 +48,13 @@ public final class FrontEnds implements NodeService {
     private final NativeMetering metering;
     private final FrontEndOpener opener;
 
-    FrontEnds(
-            NodeConfig config,
-            ConsensusEngine engine,
+    public FrontEnds(
             Gate gate,
             NodeCredentials credentials,
             ClientBudget budget,
             CallPaths paths,
             Optional<AdminService> administration,
             Backups backups,
-            PeerDirectory peers,
             OpenPorts ports,
             HealthReports health,
             KvGroup group,
@@ -69,8 +64,8 @@ public final class FrontEnds implements NodeService {
         this.group = group;
         this.backups = backups;
         this.metering = metering;
-        this.config = config;
-        this.engine = engine;
+        this.config = group.node().config();
+        this.engine = group.engine();
         this.gate = gate;
         this.credentials = credentials;
         this.budget = budget;
@@ -79,7 +74,7 @@ public final class FrontEnds implements NodeService {
                 administration.isEmpty() && config.admin() != AdminAccess.CLOSED
                         ? Optional.of(backups.ofStandalone())
                         : administration.map(AdminService::calls);
-        this.peers = peers;
+        this.peers = group.node().peers();
         this.ports = ports;
         this.health = health;
     }
@@ -149,16 +144,6 @@ public final class FrontEnds implements NodeService {
                                 Optional.of(node),
                                 budget));
         ports.add(protocol, frontEnd, node.calls());
-    }
-
-    /** Makes health checks report that the node serves no clients. */
-    public void reportNotServing() {
-        health.stop();
-    }
-
-    /** Cuts all connections at once. */
-    public void kill() {
-        ports.frontEnds().forEach(KvFrontEnd::kill);
     }
 
     @Override

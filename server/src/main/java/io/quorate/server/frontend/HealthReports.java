@@ -4,12 +4,10 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
-import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.ServingCheck;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.writable.WriteCheck;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Reports to the front ends whether this node serves clients, for the health checks of their
  * protocols.
  */
-@Singleton
-final class HealthReports {
+public final class HealthReports {
 
     /**
      * The interval of polls. Polling is needed, because the engine emits no event when a leader
@@ -43,15 +40,15 @@ final class HealthReports {
     private volatile Runnable onUpdate = () -> {};
     private boolean stopped;
 
-    HealthReports(
+    public HealthReports(
             ConsensusEngine engine,
             ServingCheck check,
             WriteCheck writes,
             OpenPorts ports,
             Scheduler scheduler,
-            Optional<NamespaceHome> namespace) {
+            boolean isNodeWide) {
         this.engine = engine;
-        this.isNodeWide = namespace.isEmpty();
+        this.isNodeWide = isNodeWide;
         this.check = check;
         this.writes = writes;
         this.ports = ports;
@@ -80,7 +77,7 @@ final class HealthReports {
         scheduler.after(0, this::update);
     }
 
-    ServingState state() {
+    public ServingState state() {
         return check.state();
     }
 
@@ -96,7 +93,7 @@ final class HealthReports {
     }
 
     /** Reports permanently that the node is not serving. */
-    synchronized void stop() {
+    public synchronized void stop() {
         stopped = true;
         check.stop();
         ports.frontEnds().forEach(KvFrontEnd::tellNotServing);

@@ -11,7 +11,7 @@ import java.util.function.Function;
  *
  * @param lookup returns the address of a member
  */
-record MemberAddresses(ConsensusEngine engine, Function<Member, String> lookup) {
+public record MemberAddresses(ConsensusEngine engine, Function<Member, String> lookup) {
     String of(Member member) {
         return lookup.apply(member);
     }

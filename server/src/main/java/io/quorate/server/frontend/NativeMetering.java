@@ -10,13 +10,11 @@ import io.quorate.kv.protocol.access.Requester;
 import io.quorate.server.access.Gate;
 import io.quorate.server.meter.MeteredCalls;
 import io.quorate.server.meter.Meters;
-import jakarta.inject.Singleton;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Decides which calls of the native protocol are requests of clients, and meters those. */
-@Singleton
-final class NativeMetering {
+public final class NativeMetering {
 
     /** What nodes ask each other, and what looks at the meters. */
     private static final Set<KvMethod<?, ?>> UNMETERED =
@@ -25,7 +23,7 @@ final class NativeMetering {
     private final Meters meters;
     private final Gate gate;
 
-    NativeMetering(Meters meters, Gate gate) {
+    public NativeMetering(Meters meters, Gate gate) {
         this.meters = meters;
         this.gate = gate;
     }

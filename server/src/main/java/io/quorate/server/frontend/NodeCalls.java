@@ -20,13 +20,11 @@ import io.quorate.server.meter.NodeHistory;
 import io.quorate.server.status.EngineReport;
 import io.quorate.server.status.NodeStatus;
 import io.quorate.server.top.ClusterTop;
-import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Handles the calls about this node and its cluster, as opposed to those about data. */
-@Singleton
-final class NodeCalls {
+public final class NodeCalls {
     private final NodeStatus status;
     private final EngineReport report;
     private final NodeHistory history;
@@ -35,7 +33,7 @@ final class NodeCalls {
     private final StateSender states;
     private final ClusterTop top;
 
-    NodeCalls(
+    public NodeCalls(
             NodeStatus status,
             EngineReport report,
             NodeHistory history,

@@ -7,7 +7,6 @@ import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.route.NamespaceAddresses;
 import io.quorate.server.route.OwnPorts;
 import io.quorate.server.route.Router;
@@ -18,8 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /** Binds the node's ports, which the namespace {@code default} owns. */
 @Singleton
-@NodeWide
-final class PortOpener implements FrontEndOpener {
+public final class PortOpener implements FrontEndOpener {
 
     private static final Logger LOG = LoggerFactory.getLogger(PortOpener.class);
 

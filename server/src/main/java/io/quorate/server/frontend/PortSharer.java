@@ -11,8 +11,7 @@ import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
-import io.quorate.server.catalog.NamespaceHome;
-import io.quorate.server.lifecycle.InNamespace;
+import io.quorate.server.catalog.CatalogEntry;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.route.NamespaceAddresses;
@@ -28,30 +27,40 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Serves a further namespace at the node's ports, for as long as this replica can. */
-@Singleton
-@InNamespace
-final class PortSharer implements FrontEndOpener, NodeService {
+public final class PortSharer implements FrontEndOpener, NodeService {
     private static final long RETRY_MILLIS = 1_000;
 
-    private final NamespaceHome home;
+    /** The parts of the node that bring clients to its replicas. */
+    @Singleton
+    public record SharedPorts(
+            OpenPorts open,
+            Router router,
+            ServedReplicas served,
+            NamespaceAddresses addresses,
+            PeerDirectory peers,
+            Scheduler scheduler) {}
+
+    private final SharedPorts node;
+    private final CatalogEntry namespace;
     private final ConsensusEngine engine;
     private final HealthReports health;
-    private final ServedReplicas served;
-    private final NamespaceAddresses addresses;
-    private final PeerDirectory peersOfNode;
+
     private final RecurringTask switching;
     private final Map<String, ServedReplica> byProtocol = new ConcurrentHashMap<>();
     private volatile boolean canServe;
     private boolean wasLeading;
 
-    PortSharer(
-            NamespaceHome home, ConsensusEngine engine, HealthReports health, Scheduler scheduler) {
-        this.home = home;
+    public PortSharer(
+            SharedPorts node,
+            CatalogEntry namespace,
+            ConsensusEngine engine,
+            HealthReports health,
+            Scheduler scheduler) {
+        this.node = node;
+        this.namespace = namespace;
         this.engine = engine;
         this.health = health;
-        this.served = home.node().getBean(ServedReplicas.class);
-        this.addresses = home.node().getBean(NamespaceAddresses.class);
-        this.peersOfNode = home.node().getBean(PeerDirectory.class);
+
         this.switching =
                 new RecurringTask(
                         scheduler,
@@ -63,21 +72,21 @@ final class PortSharer implements FrontEndOpener, NodeService {
 
     @Override
     public KvFrontEnd open(String protocol, FrontEndContext context) {
-        KvFrontEnd port = home.node().getBean(OpenPorts.class).frontEnd(protocol).orElseThrow();
+        KvFrontEnd port = node.open().frontEnd(protocol).orElseThrow();
         ServedReplica replica =
-                new ServedReplica(home.name(), port, context, home.node().getBean(Scheduler.class));
+                new ServedReplica(namespace.name(), port, context, node.scheduler());
         byProtocol.put(protocol, replica);
         return replica;
     }
 
     @Override
     public NamespaceRouter router() {
-        return home.node().getBean(Router.class);
+        return node.router();
     }
 
     @Override
     public String addressOf(Member member, String protocol) {
-        return addresses.of(home.entry(), protocol, member.id());
+        return node.addresses().of(namespace.get(), protocol, member.id());
     }
 
     @Override
@@ -93,7 +102,7 @@ final class PortSharer implements FrontEndOpener, NodeService {
 
     @Override
     public void start() {
-        served.add(home.created().getId(), byProtocol, health::update);
+        node.served().add(namespace.created().getId(), byProtocol, health::update);
         health.onUpdate(this::check);
     }
 
@@ -103,7 +112,7 @@ final class PortSharer implements FrontEndOpener, NodeService {
         boolean able = status.health() == EngineStatus.Health.STARTING ? canServe : isAble(status);
         if (able != canServe || status.leading() != wasLeading) {
             wasLeading = status.leading();
-            peersOfNode.announceChange();
+            node.peers().announceChange();
         }
         if (able != canServe) {
             canServe = able;
@@ -113,9 +122,8 @@ final class PortSharer implements FrontEndOpener, NodeService {
 
     private boolean isAble(EngineStatus status) {
         return health.state() != ServingState.STOPPED
-                && home.catalog()
-                        .known(home.name())
-                        .filter(entry -> entry.getId() == home.created().getId())
+                && namespace
+                        .listed()
                         .filter(entry -> isInService(entry, status.node(), status.membership()))
                         .isPresent();
     }
@@ -153,7 +161,7 @@ final class PortSharer implements FrontEndOpener, NodeService {
 
     @Override
     public void stop() {
-        served.remove(home.created().getId());
-        peersOfNode.announceChange();
+        node.served().remove(namespace.created().getId());
+        node.peers().announceChange();
     }
 }

@@ -1,13 +1,10 @@
 package io.quorate.server.group;
 
-import io.quorate.api.ReservedGroups;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.meter.NodeHistory;
-import jakarta.inject.Singleton;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,9 +12,7 @@ import org.slf4j.LoggerFactory;
  * Records each change of engine, and warns if the configured engine is not the one recorded in the
  * node's data.
  */
-@Singleton
-@Replicated
-final class EngineNotices implements NodeService {
+public final class EngineNotices implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(EngineNotices.class);
 
     private final NodeConfig config;
@@ -26,11 +21,15 @@ final class EngineNotices implements NodeService {
     private final boolean isConfigured;
     private int reportedGeneration;
 
-    EngineNotices(GroupHome home, NodeConfig config, SwitchableEngine engine, NodeHistory history) {
+    /**
+     * @param isConfigured whether the config names this group's engine
+     */
+    public EngineNotices(
+            NodeConfig config, SwitchableEngine engine, NodeHistory history, boolean isConfigured) {
         this.config = config;
         this.engine = engine;
         this.history = history;
-        this.isConfigured = home.number() == ReservedGroups.SERVER_STATE;
+        this.isConfigured = isConfigured;
     }
 
     @Override

@@ -10,38 +10,36 @@ import io.quorate.server.lifecycle.StopSignal;
 import io.quorate.server.log.EventLog;
 import io.quorate.server.program.MissingPrograms;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts and stops the group's engine, and stops the node if the engine fails. */
-@Singleton
-final class EngineService implements NodeService {
+public final class EngineService implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(EngineService.class);
 
     private final Rebuild rebuild;
-    private final Optional<StateMachine> machine;
+    private final StateMachine machine;
     private final ConsensusEngine engine;
 
-    private final GroupLifecycle group;
+    private final Consensus group;
 
     private final MissingPrograms programs;
     private final StopSignal stop;
     private final Scheduler scheduler;
 
-    EngineService(
-            GroupHome home,
-            ConsensusEngine engine,
-            GroupLifecycle group,
-            Optional<StateMachine> machine,
+    public EngineService(
+            Path folder,
+            Consensus group,
+            StateMachine machine,
             MissingPrograms programs,
             StopSignal stop,
             Scheduler scheduler) {
         this.scheduler = scheduler;
-        this.rebuild = new Rebuild(home.folder());
+        this.rebuild = new Rebuild(folder);
         this.machine = machine;
-        this.engine = engine;
+        this.engine = group.engine();
         this.group = group;
         this.programs = programs;
         this.stop = stop;
@@ -62,7 +60,9 @@ final class EngineService implements NodeService {
                     }
                 });
         group.start().run();
-        machine.ifPresent(started -> rebuild.finishWith(started, engine, scheduler::blocking));
+        if (group.group().isPresent()) {
+            rebuild.finishWith(machine, engine, scheduler::blocking);
+        }
     }
 
     /**

@@ -280,31 +280,31 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     }
 
     /** The database as clients see it, with injected faults if the config allows them. */
-    KvDatabase clientDatabase() {
+    public KvDatabase clientDatabase() {
         return clientDatabase;
     }
 
-    Watches watches() {
+    public Watches watches() {
         return watches;
     }
 
-    MemberPrograms memberPrograms() {
+    public MemberPrograms memberPrograms() {
         return members;
     }
 
-    ProgramCommands programCommands() {
+    public ProgramCommands programCommands() {
         return programs;
     }
 
-    MissingPrograms missingPrograms() {
+    public MissingPrograms missingPrograms() {
         return missing;
     }
 
-    StateResumption resumption() {
+    public StateResumption resumption() {
         return resumption;
     }
 
-    DiskFullGuard diskFullGuard() {
+    public DiskFullGuard diskFullGuard() {
         return disks;
     }
 }

@@ -6,10 +6,8 @@ import io.quorate.server.disk.LocalDisk;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 
-/** What a node has once, and lends to each {@link KvGroup}. */
-@Singleton
+/** A {@link KvGroup}'s view of its node. */
 public record SharedParts(
         NodeConfig config,
         Transport transport,

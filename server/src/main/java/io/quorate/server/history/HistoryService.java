@@ -6,7 +6,6 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.status.ConcernKind;
@@ -24,7 +23,6 @@ import org.slf4j.LoggerFactory;
  * its problems in the status.
  */
 @Singleton
-@NodeWide
 @Replicated
 final class HistoryService implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryService.class);

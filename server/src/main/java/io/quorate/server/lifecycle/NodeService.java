@@ -1,8 +1,7 @@
 package io.quorate.server.lifecycle;
 
 /**
- * A part of a node that does work of its own. The container creates all parts first. The node then
- * starts every bean of this type by {@link Phase}, and stops them in the reverse order.
+ * A part of a node or a replica that does work of its own. {@link Services} starts and stops it.
  */
 public interface NodeService {
 

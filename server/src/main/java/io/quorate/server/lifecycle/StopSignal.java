@@ -2,7 +2,6 @@ package io.quorate.server.lifecycle;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.quorate.api.ConsensusError;
-import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -12,7 +11,6 @@ import org.slf4j.LoggerFactory;
  * Reports the fatal failure of a component: first to the node, which stops serving clients, and
  * then to the code that started the node.
  */
-@Singleton
 public final class StopSignal {
     private static final Logger LOG = LoggerFactory.getLogger(StopSignal.class);
 

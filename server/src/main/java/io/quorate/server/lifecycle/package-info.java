@@ -1,7 +1,7 @@
 /**
  * How the parts of a node start and stop, and which parts exist in each deployment mode.
  *
- * <p>Begin at {@link Container} and {@link NodeService}.
+ * <p>Begin at {@link Container} and {@link Services}.
  */
 @NullMarked
 package io.quorate.server.lifecycle;

@@ -5,7 +5,6 @@ import io.quorate.kv.protocol.meter.StoredKeys;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * The number of keys of each front end that has keys of its own. It counts in the background, at
  * most once a second, and only after a change. Thread-safe.
  */
-@Singleton
 public final class KeyCounts implements StatusPart {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
@@ -30,7 +28,7 @@ public final class KeyCounts implements StatusPart {
     private final Map<String, Count> counts = new ConcurrentHashMap<>();
     private final AtomicLong dueNanos;
 
-    KeyCounts(Meters meters, Scheduler scheduler) {
+    public KeyCounts(Meters meters, Scheduler scheduler) {
         this.meters = meters;
         this.scheduler = scheduler;
         this.dueNanos = new AtomicLong(scheduler.nanoTime());

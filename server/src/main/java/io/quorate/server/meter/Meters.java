@@ -8,13 +8,11 @@ import io.quorate.kv.protocol.meter.RequestMeter;
 import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.kv.protocol.meter.SlowRequest;
 import io.quorate.kv.state.VersionedStore;
-import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.server.config.MeterConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +25,6 @@ import java.util.function.Supplier;
 /**
  * The {@link RequestMeter} of each protocol, and the times of the node's own writing. Thread-safe.
  */
-@Singleton
 public final class Meters implements NodeService {
 
     /** The protocol of the column families, over gRPC, Thrift or any other carrier. */
@@ -43,14 +40,13 @@ public final class Meters implements NodeService {
     private final RequestMeter ofNative;
     private volatile Optional<Supplier<List<NodeMetrics.Sample>>> samples = Optional.empty();
 
-    Meters(
+    public Meters(
             NodeConfig node,
             VersionedStore store,
-            Optional<StoredGroup> stored,
-            LogSyncs syncs,
+            Durations logSyncs,
             Readers readers,
             Scheduler scheduler) {
-        this.logSyncs = syncs.times();
+        this.logSyncs = logSyncs;
         this.config = MeterConfig.of(node);
         this.store = store;
         this.scheduler = scheduler;
@@ -58,7 +54,6 @@ public final class Meters implements NodeService {
         this.applies = new ApplyTimer(new Culprits(byProtocol), scheduler::nanoTime);
         this.ofNative = of(NATIVE);
         ofNative.setStoredKeys(new NativeKeys(store, readers.forQueries()));
-        stored.ifPresent(group -> group.storage().timeSyncs(logSyncs::record));
     }
 
     /** The front ends are open by then, and can explain the calls of their programs. */

@@ -14,10 +14,8 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.EngineReport;
 import io.quorate.server.status.Footprint;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 
 /** Samples this node's calls and progress each second, for its {@link RecentHistory}. */
-@Singleton
 public final class NodeHistory implements NodeService {
     private static final long PERIOD_MILLIS = 1_000;
 
@@ -34,7 +32,7 @@ public final class NodeHistory implements NodeService {
     private long sampledNanos;
     private Calls sampled = new Calls(Distribution.EMPTY, Distribution.EMPTY, 0);
 
-    NodeHistory(
+    public NodeHistory(
             ConsensusEngine engine,
             EngineReport report,
             NodeConfig config,

@@ -6,16 +6,15 @@ import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
-import io.quorate.kv.KvStore;
 import io.quorate.runtime.digest.DivergenceMark;
+import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.placement.LocalReplicas;
-import io.quorate.server.backup.NodeBackups;
 import io.quorate.server.catalog.Catalog;
-import io.quorate.server.catalog.OpenNamespaces;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.lifecycle.Container;
 import io.quorate.server.repair.DamagedStore;
+import io.quorate.server.replica.OpenNamespaces;
+import io.quorate.server.replica.ReplicaHome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -33,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicas of further namespaces on this node: their folders, and their containers while they
- * run. Thread-safe; all work on a group's files runs in one sequence.
+ * The replicas of further namespaces on this node: their folders, and their parts while they run.
+ * Thread-safe; all work on a group's files runs in one sequence.
  */
 final class HostedReplicas implements LocalReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(HostedReplicas.class);
@@ -42,14 +41,13 @@ final class HostedReplicas implements LocalReplicas {
     /** The owner of a folder that does not name one. */
     private static final long UNKNOWN = 0;
 
-    private record Running(Namespace namespace, Container container, OpenReplica replica) {}
-
     private final NestedNode node;
-    private final ReplicaContainers containers;
+    private final ReplicaOpener opener;
+    private final ReplicaHome.Log log;
     private final NodeConfig config;
     private final Catalog catalog;
     private final OpenNamespaces open;
-    private final NodeBackups backups;
+
     private final ReplicaTasks tasks;
     private final ReplicaFailures failures;
     private final UploadedBackups uploads;
@@ -57,22 +55,20 @@ final class HostedReplicas implements LocalReplicas {
     /** The ID of the namespace that each folder belongs to, by group. */
     private final Map<Integer, Long> folders = new ConcurrentHashMap<>();
 
-    private final NavigableMap<Integer, Running> running = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Integer, OpenReplica> running = new ConcurrentSkipListMap<>();
 
     /** The group whose store was scrubbed last. */
     private volatile int scrubbed;
 
-    HostedReplicas(
-            NestedNode node, ReplicaContainers containers, OpenNamespaces open, NodeBackups backups)
-            throws IOException {
+    HostedReplicas(NestedNode node, ReplicaOpener opener, OpenNamespaces open) throws IOException {
         this.node = node;
-        this.containers = containers;
-        this.config = containers.config();
-        this.catalog = containers.catalog();
+        this.opener = opener;
+        this.config = opener.config();
+        this.catalog = opener.catalog();
         this.open = open;
-        this.backups = backups;
-        this.tasks = new ReplicaTasks(containers.scheduler()::blocking);
-        this.failures = new ReplicaFailures(node, config, containers.scheduler()::nanoTime);
+        this.log = ReplicaHome.Log.of(new StoredGroup(node.storage(), config.engine(), Map.of()));
+        this.tasks = new ReplicaTasks(opener.scheduler()::blocking);
+        this.failures = new ReplicaFailures(node, config, opener.scheduler()::nanoTime);
         this.uploads = new UploadedBackups(node, config);
         for (int group : ReplicaFolder.groups(config)) {
             folders.put(
@@ -106,7 +102,7 @@ final class HostedReplicas implements LocalReplicas {
     }
 
     Optional<OpenReplica> replica(int group) {
-        return Optional.ofNullable(running.get(group)).map(Running::replica);
+        return Optional.ofNullable(running.get(group));
     }
 
     /** Why a replica has stopped, until it runs again or is deleted. */
@@ -178,8 +174,7 @@ final class HostedReplicas implements LocalReplicas {
         if (diverged.isPresent()) {
             throw diverged.get().asException();
         }
-        Container container = containers.create(namespace, node);
-        Running started = new Running(namespace, container, container.start(OpenReplica.class));
+        OpenReplica started = opener.open(namespace, node, log);
         running.put(group, started);
         failures.remove(group);
         publish(started);
@@ -187,7 +182,7 @@ final class HostedReplicas implements LocalReplicas {
         started.replica()
                 .shutdown()
                 .onFailure()
-                .thenAccept(stop -> tasks.run(group, () -> stopFor(started, stop.error())));
+                .thenAccept(why -> tasks.run(group, () -> stopFor(started, why)));
         if (new DamagedStore(folder).delete()) {
             LOG.warn(
                     "node {} is repaired: the store of namespace {} was damaged, and is built again from the snapshot and the log",
@@ -197,13 +192,13 @@ final class HostedReplicas implements LocalReplicas {
     }
 
     /** A namespace that was deleted while it opened must not hide a new one of its name. */
-    private synchronized void publish(Running started) {
+    private synchronized void publish(OpenReplica started) {
         if (!catalog.known().containsDeleted(started.namespace().getGroup())) {
-            open.add(started.namespace().getName(), started.container());
+            open.add(started.namespace().getName(), started.replica());
         }
     }
 
-    private void stopFor(Running failed, ConsensusError why) {
+    private void stopFor(OpenReplica failed, ConsensusError why) {
         int group = failed.namespace().getGroup();
         if (failed.equals(running.get(group))) {
             stop(group);
@@ -212,16 +207,16 @@ final class HostedReplicas implements LocalReplicas {
     }
 
     private void stop(int group) {
-        Running stopped = running.remove(group);
+        OpenReplica stopped = running.remove(group);
         if (stopped != null) {
-            open.remove(stopped.namespace().getName(), stopped.container());
-            stopped.container().close();
+            open.remove(stopped.namespace().getName(), stopped.replica());
+            stopped.close();
         }
     }
 
     /** Checks the next part of the store of the next replica. */
     CompletionStage<?> scrubNext() {
-        Map.Entry<Integer, Running> next =
+        Map.Entry<Integer, OpenReplica> next =
                 Optional.ofNullable(running.higherEntry(scrubbed)).orElseGet(running::firstEntry);
         if (next == null) {
             return CompletableFuture.allOf();
@@ -231,10 +226,10 @@ final class HostedReplicas implements LocalReplicas {
     }
 
     private void scrub(int group) {
-        Running replica = running.get(group);
+        OpenReplica replica = running.get(group);
         try {
             if (replica != null) {
-                replica.container().part(KvStore.class).scrub();
+                replica.replica().store().scrub();
             }
         } catch (ConsensusException e) {
             stopFor(Objects.requireNonNull(replica), e.error());
@@ -265,7 +260,7 @@ final class HostedReplicas implements LocalReplicas {
     private void discard(int group) throws IOException {
         stop(group);
         node.remove(group);
-        backups.removeSpool(group);
+        opener.backups().removeSpool(group);
         ReplicaFolder.of(config, group).discard();
         folders.remove(group);
         failures.remove(group);

@@ -12,19 +12,17 @@ import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.placement.Assignment;
 import io.quorate.runtime.placement.LocalReplicas.Holding;
 import io.quorate.runtime.placement.ReplicaMover;
-import io.quorate.server.backup.NodeBackups;
 import io.quorate.server.catalog.CatalogPlan;
-import io.quorate.server.catalog.OpenNamespaces;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NamespaceInfo;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.placement.BackupUploads;
 import io.quorate.server.repair.ScrubPace;
+import io.quorate.server.replica.OpenNamespaces;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
@@ -52,7 +50,6 @@ import org.slf4j.LoggerFactory;
  */
 @Singleton
 @Replicated
-@NodeWide
 final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Founder {
 
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceHost.class);
@@ -70,11 +67,11 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
 
     private record Running(NestedNode node, HostedReplicas replicas, ReplicaMover mover) {}
 
-    private final ReplicaContainers containers;
+    private final ReplicaOpener opener;
     private final NodeConfig config;
     private final HistoryGate transport;
     private final OpenNamespaces open;
-    private final NodeBackups backups;
+
     private final CatalogPlan plan;
     private final Scheduler scheduler;
     private final RecurringTask task;
@@ -104,19 +101,18 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
     private volatile long restartNanos;
 
     NamespaceHost(
-            ReplicaContainers containers,
+            ReplicaOpener opener,
             HistoryGate transport,
             ConsensusEngine cluster,
             OpenNamespaces open,
-            NodeBackups backups,
             ReplicaReports reports) {
-        this.containers = containers;
-        this.config = containers.config();
+        this.opener = opener;
+        this.config = opener.config();
         this.transport = transport;
         this.open = open;
-        this.backups = backups;
-        this.plan = new CatalogPlan(containers.catalog(), () -> cluster.status().membership());
-        this.scheduler = containers.scheduler();
+
+        this.plan = new CatalogPlan(opener.catalog(), () -> cluster.status().membership());
+        this.scheduler = opener.scheduler();
         this.task = new RecurringTask(scheduler, RESTART_MILLIS, this::step);
         this.restartNanos = scheduler.nanoTime();
         this.pace = ScrubPace.of(config);
@@ -133,7 +129,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
     @Override
     public void start() {
         hasFolder = Files.isDirectory(config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER));
-        containers.catalog().onChange(() -> task.runWithin(0));
+        opener.catalog().onChange(() -> task.runWithin(0));
         task.runWithin(0);
     }
 
@@ -172,7 +168,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
         NestedNode node = null;
         try {
             node = startUnlessStopped();
-            HostedReplicas replicas = new HostedReplicas(node, containers, open, backups);
+            HostedReplicas replicas = new HostedReplicas(node, opener, open);
             running =
                     new Running(
                             node,
@@ -273,6 +269,10 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
     public long append(Namespace namespace, long offset, ByteString data) throws IOException {
         Running now = running;
         return now == null ? 0 : now.replicas().uploads().append(namespace, offset, data);
+    }
+
+    Optional<NestedNode> node() {
+        return Optional.ofNullable(running).map(Running::node);
     }
 
     private synchronized void stopNode() {

@@ -3,16 +3,13 @@ package io.quorate.server.namespace;
 import io.quorate.kv.protocol.FullQuota;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.catalog.NamespaceHome;
+import io.quorate.server.catalog.CatalogEntry;
 import io.quorate.server.disk.DiskFullGuard;
-import io.quorate.server.lifecycle.InNamespace;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -24,8 +21,6 @@ import java.util.function.UnaryOperator;
  * that add data while it is above its quota. Every replica does so, since any may lead next. It
  * runs only after a change.
  */
-@Singleton
-@InNamespace
 final class Quota implements NodeService, StatusPart {
     private static final long PERIOD_MILLIS = 2_000;
 
@@ -56,12 +51,11 @@ final class Quota implements NodeService, StatusPart {
     private volatile Usage usage = new Usage(0, 0, 0);
     private Runnable stopListening = () -> {};
 
-    @Inject
-    Quota(NamespaceHome home, VersionedStore store, DiskFullGuard guard, Scheduler scheduler) {
+    Quota(CatalogEntry entry, VersionedStore store, DiskFullGuard guard, Scheduler scheduler) {
         this(
-                home.name(),
-                () -> home.entry().getQuotaBytes(),
-                home.catalog()::onChange,
+                entry.name(),
+                () -> entry.get().getQuotaBytes(),
+                entry.catalog()::onChange,
                 store,
                 guard::setFullQuota,
                 scheduler);

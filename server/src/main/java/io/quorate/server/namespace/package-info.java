@@ -4,7 +4,7 @@
  * <ul>
  *   <li>Opening, repairing and deleting a replica: {@code HostedReplicas}, {@code ReplicaTasks},
  *       {@code ReplicaFailures}, {@code ReplicaFolder}.
- *   <li>Its parts: {@code ReplicaContainers}, {@code NamespaceFactory}, and its {@code Quota}.
+ *   <li>Its parts: {@code ReplicaOpener}, {@code NamespaceReport}, and its {@code Quota}.
  *   <li>From and to backups: {@code UploadedBackups}, {@link NamespaceSalvage}.
  * </ul>
  */

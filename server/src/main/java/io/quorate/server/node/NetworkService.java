@@ -4,7 +4,6 @@ import io.quorate.api.Transport;
 import io.quorate.server.access.Gate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -14,7 +13,6 @@ import org.slf4j.LoggerFactory;
 
 /** Starts the transport of a member, and warns of a config with which its peers cannot reach it. */
 @Singleton
-@NodeWide
 @Replicated
 final class NetworkService implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkService.class);

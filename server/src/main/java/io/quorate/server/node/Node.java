@@ -6,17 +6,12 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.ReservedGroups;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.runtime.digest.DivergenceMark;
-import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.lifecycle.Container;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.repair.NodeRepair;
-import io.quorate.server.status.OpenPorts;
+import io.quorate.server.replica.KvReplica;
 import io.quorate.server.thread.ThreadScheduler;
-import io.quorate.server.users.NodeAccess;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -27,26 +22,16 @@ public final class Node implements AutoCloseable {
     /** The group of the namespace {@code default}. */
     public static final int GROUP = ReservedGroups.SERVER_STATE;
 
-    /** The components of the node that the methods of this class delegate to. */
-    @Singleton
-    @NodeWide
-    record Parts(
-            Shutdown shutdown,
-            OpenPorts ports,
-            DivergenceMonitor divergence,
-            NodeAccess access,
-            Optional<SwitchableEngine> engine) {}
-
     private final NodeConfig config;
     private final Container container;
-    private final Parts parts;
+    private final KvReplica replica;
     private final CompletionStage<NodeStop> stopped;
 
     private Node(NodeConfig config, Container container) {
         this.config = config;
         this.container = container;
-        this.parts = container.start(Parts.class);
-        this.stopped = parts.shutdown().onFailure();
+        this.replica = container.start(DefaultReplica.Joined.class).replica();
+        this.stopped = replica.shutdown().onFailure().thenApply(NodeStop::new);
     }
 
     /**
@@ -73,7 +58,7 @@ public final class Node implements AutoCloseable {
                     DiskMonitor disk = new DiskMonitor(config, scheduler);
                     return new Node(
                             config,
-                            Container.ofNode(
+                            new Container(
                                     config,
                                     List.of(scheduler, repair, repair.probes(), parts, disk)));
                 });
@@ -90,15 +75,15 @@ public final class Node implements AutoCloseable {
 
     /** The reason why this node serves no clients, if its state differs from that of its peers. */
     public Optional<ConsensusError.Diverged> diverged() {
-        return parts.divergence().divergence();
+        return replica.divergence().divergence();
     }
 
-    <T> T part(Class<T> type) {
-        return container.part(type);
+    Container container() {
+        return container;
     }
 
     AccessControl accessControl() {
-        return parts.access();
+        return replica.gate().access();
     }
 
     public NodeConfig config() {
@@ -107,22 +92,22 @@ public final class Node implements AutoCloseable {
 
     /** The address at which clients are served, {@code host:port}. */
     public String clientAddress() {
-        return parts.ports().clientAddress();
+        return replica.ports().clientAddress();
     }
 
     /** The address at which clients are served over a protocol; empty if they are not. */
     public Optional<String> clientAddress(String protocol) {
-        return parts.ports().clientAddress(protocol);
+        return replica.ports().clientAddress(protocol);
     }
 
     /** The address of the node's pages over HTTP, {@code host:port}; empty if it has none. */
     public Optional<String> httpAddress() {
-        return parts.ports().httpAddress();
+        return replica.ports().httpAddress();
     }
 
     /** The status of the engine; empty for a standalone node. */
     public Optional<EngineStatus> engineStatus() {
-        return parts.engine().map(ConsensusEngine::status);
+        return replica.consensus().switchable().map(ConsensusEngine::status);
     }
 
     /**
@@ -130,7 +115,7 @@ public final class Node implements AutoCloseable {
      * as a node can come while its process lives.
      */
     public void kill() {
-        parts.shutdown().kill();
+        replica.shutdown().kill();
         close();
     }
 
@@ -141,7 +126,7 @@ public final class Node implements AutoCloseable {
      */
     @Override
     public void close() {
-        parts.shutdown().transferLeadership();
+        replica.shutdown().transferLeadership();
         container.close();
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.server.node;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.EngineProvider;
-import io.quorate.api.ReadMode;
 import io.quorate.api.Settings;
 import io.quorate.api.Transport;
 import io.quorate.kv.protocol.ClientBudget;
@@ -13,15 +12,11 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
-import io.quorate.server.access.CallAudit;
-import io.quorate.server.access.Gate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.history.FoundingFiles;
-import io.quorate.server.kv.ReplicatedDatabase;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Standalone;
 import io.quorate.server.peer.NoTransport;
@@ -30,8 +25,6 @@ import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.thread.DaemonThreads;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
-import io.quorate.server.users.NodeAccess;
-import io.quorate.server.users.StoredUsers;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -48,7 +41,6 @@ final class NodeFactory {
     @Singleton
     @Replicated
     @Bean(preDestroy = "close")
-    @NodeWide
     StoredGroup storage(NodeRepair repair) {
         return repair.openStorage();
     }
@@ -61,7 +53,6 @@ final class NodeFactory {
     @Singleton
     @Replicated
     @Bean(preDestroy = "close")
-    @NodeWide
     HistoryGate transport(
             NodeConfig config, NodeRepair.Parts parts, StoredGroup stored, Engines engines) {
         EngineProvider first = engines.needed(stored.firstEngine());
@@ -88,31 +79,12 @@ final class NodeFactory {
     }
 
     @Singleton
-    Gate gate(
-            NodeConfig config,
-            NodeAccess access,
-            StoredUsers stored,
-            ReplicatedDatabase database,
-            Optional<HistoryGate> history) {
-        return new Gate(
-                new Gate.UserSources(access.callers(), stored, access, access.forPages()),
-                config.admin(),
-                new CallAudit(
-                        access.audit(),
-                        (query, version) ->
-                                database.snapshotRange(query, version, ReadMode.LINEARIZABLE)),
-                id -> history.map(own -> own.isOther(id)).orElse(true));
-    }
-
-    @Singleton
-    @NodeWide
     ClientBudget clientBudget(NodeConfig config) {
         return ProcessLimits.current().clientBudget(config);
     }
 
     @Singleton
     @Bean(preDestroy = "close")
-    @NodeWide
     PeerConnections connections(
             NodeCredentials credentials, Optional<HistoryGate> history, Scheduler scheduler) {
         Supplier<KvSecurity> own =
@@ -132,7 +104,6 @@ final class NodeFactory {
 
     @Singleton
     @Bean(preDestroy = "close")
-    @NodeWide
     Readers readers() {
         return new Readers();
     }

@@ -6,8 +6,6 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OwnHealth;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +19,7 @@ import org.slf4j.LoggerFactory;
  * Logs each concern in this node's status when it begins, changes and ends, and keeps {@link
  * OwnHealth} current.
  */
-@Singleton
-final class ConcernLog implements NodeService {
+public final class ConcernLog implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(ConcernLog.class);
 
     private static final long PERIOD_MILLIS = 2_000;
@@ -42,8 +39,7 @@ final class ConcernLog implements NodeService {
     /** The last warnings, by kind. Only the scheduler's thread for blocking tasks uses it. */
     private final Map<String, Logged> logged = new HashMap<>();
 
-    @Inject
-    ConcernLog(NodeStatus status, OwnHealth health, Scheduler scheduler) {
+    public ConcernLog(NodeStatus status, OwnHealth health, Scheduler scheduler) {
         this(() -> status.get().build(), health, scheduler);
     }
 

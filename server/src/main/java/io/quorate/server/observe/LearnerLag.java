@@ -6,8 +6,6 @@ import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongSupplier;
@@ -19,8 +17,7 @@ import java.util.function.Supplier;
  * date at the time of the last such report whose position it has applied. So the lag stays small in
  * an idle cluster, grows without reports, and depends on no wall clock. Thread-safe.
  */
-@Singleton
-final class LearnerLag implements NodeInfoPart {
+public final class LearnerLag implements NodeInfoPart {
 
     /** Beyond this many reports that wait, later ones replace the last. */
     private static final int MARKS_MAX = 3_600;
@@ -36,8 +33,7 @@ final class LearnerLag implements NodeInfoPart {
 
     private long upToDateNanos;
 
-    @Inject
-    LearnerLag(ConsensusEngine engine, PeerDirectory peers, Scheduler scheduler) {
+    public LearnerLag(ConsensusEngine engine, PeerDirectory peers, Scheduler scheduler) {
         this(engine::status, scheduler::nanoTime);
         peers.onReport((peer, info) -> onReport(info));
     }

@@ -7,37 +7,33 @@ import io.quorate.admin.status.RecentHistory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.protocol.FrontEndGauge;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
-import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.forward.PeerForwarding;
-import io.quorate.server.group.GroupHome;
+import io.quorate.server.group.KvGroup;
 import io.quorate.server.meter.NodeHistory;
-import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.ServingCheck;
 import io.quorate.server.writable.WriteCheck;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The data that a node shows over HTTP. Any thread may call it. */
-@Singleton
-final class NodeView implements ShownNode {
+public final class NodeView implements ShownNode {
     private final NodeConfig config;
     private final NodeStatus status;
     private final OpenPorts ports;
@@ -48,40 +44,34 @@ final class NodeView implements ShownNode {
     private final ServingCheck serving;
     private final WriteCheck writes;
     private final NodeHistory history;
-    private final PeerConnections connections;
-    private final PeerForwarding peers;
-    private final Optional<NamespaceStartup> startup;
-    private final boolean isFurtherNamespace;
 
-    NodeView(
-            NodeConfig config,
+    private final PeerForwarding peers;
+    private volatile Supplier<Optional<String>> nodeProblem = Optional::empty;
+
+    public NodeView(
+            KvGroup group,
             NodeStatus status,
             OpenPorts ports,
-            ConsensusEngine engine,
-            KvDatabase database,
-            Clocks clocks,
             DivergenceMonitor divergence,
             ServingCheck serving,
             WriteCheck writes,
-            NodeHistory history,
-            PeerConnections connections,
-            PeerForwarding peers,
-            GroupHome home,
-            Optional<NamespaceStartup> startup) {
-        this.startup = startup;
-        this.peers = peers;
-        this.isFurtherNamespace = home.number() != ReservedGroups.SERVER_STATE;
-        this.config = config;
+            NodeHistory history) {
+        this.peers = group.peerForwarding();
+        this.config = group.node().config();
         this.status = status;
         this.ports = ports;
-        this.engine = engine;
-        this.database = database;
-        this.clocks = clocks;
+        this.engine = group.engine();
+        this.database = group.clientDatabase();
+        this.clocks = group.clocks();
         this.divergence = divergence;
         this.serving = serving;
         this.writes = writes;
         this.history = history;
-        this.connections = connections;
+    }
+
+    /** Sets a further reason not to be ready, which is asked for once this replica is. */
+    public void setNodeProblem(Supplier<Optional<String>> problem) {
+        nodeProblem = problem;
     }
 
     @Override
@@ -101,19 +91,7 @@ final class NodeView implements ShownNode {
 
     @Override
     public CompletionStage<StatusReply> statusOf(int node, StatusRequest request) {
-        if (isFurtherNamespace) {
-            return peers.call(NodeId.of(node), KvMethod.STATUS, request, POLL_TIMEOUT.toNanos());
-        }
-        String address =
-                status().getMembersList().stream()
-                        .filter(member -> member.getNode() == node)
-                        .findFirst()
-                        .map(MemberStatus::getClientAddress)
-                        .orElse("");
-        return address.isEmpty()
-                ? CompletableFuture.failedFuture(
-                        new IllegalStateException("its address for clients is not known"))
-                : connections.call(address, KvMethod.STATUS, request, POLL_TIMEOUT.toNanos());
+        return peers.call(NodeId.of(node), KvMethod.STATUS, request, POLL_TIMEOUT.toNanos());
     }
 
     @Override
@@ -166,7 +144,7 @@ final class NodeView implements ShownNode {
                                 problem.isEmpty()
                                         ? CompletableFuture.completedFuture(problem)
                                         : serving.settledState().thenCompose(state -> checkReads()))
-                .thenApply(problem -> problem.or(() -> startup.flatMap(NamespaceStartup::problem)));
+                .thenApply(problem -> problem.or(nodeProblem));
     }
 
     private CompletionStage<Optional<String>> checkReads() {

@@ -9,11 +9,9 @@ import io.quorate.kv.v1.TopRequest;
 import io.quorate.server.access.Gate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.top.ClusterTop;
-import jakarta.inject.Singleton;
 import java.util.Map;
 
 /** The page {@code /top}. It has keys and clients only for a viewer who may read all keys. */
-@Singleton
 final class TopPage {
 
     private final ClusterTop top;
@@ -55,6 +53,6 @@ final class TopPage {
         boolean isAnonymous =
                 rights.user().equals(AccessControl.DEFAULT_USER) && !gate.access().hasUsersFile();
         return Gate.maySeeAllKeys(rights)
-                && (!isAnonymous || (ServerPages.isLocal(request) && !needsCertificate));
+                && (!isAnonymous || (ReplicaPages.isLocal(request) && !needsCertificate));
     }
 }

@@ -12,7 +12,6 @@ import io.quorate.kv.ProgramId;
 import io.quorate.server.peer.v1.NamespaceInfo;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,7 +30,6 @@ import org.slf4j.LoggerFactory;
  * What the peers have reported about themselves. {@link PeerExchange} fills it, and every other
  * part of the server reads it instead of sending its own requests. Thread-safe.
  */
-@Singleton
 public final class PeerDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);
 

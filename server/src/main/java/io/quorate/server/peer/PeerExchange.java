@@ -11,7 +11,6 @@ import io.quorate.kv.KvException;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Version;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.peer.v1.NodeInfoRequest;
@@ -36,7 +35,6 @@ import org.slf4j.LoggerFactory;
  * brings back an old clock reading, or the features of a build that the peer no longer runs.
  */
 @Singleton
-@NodeWide
 @Replicated
 public final class PeerExchange implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(PeerExchange.class);

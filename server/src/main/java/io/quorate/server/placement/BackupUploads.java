@@ -3,7 +3,6 @@ package io.quorate.server.placement;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.micronaut.context.BeanProvider;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.admin.v1.UploadBackupReply;
@@ -17,7 +16,6 @@ import io.quorate.runtime.group.Group;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
@@ -30,7 +28,6 @@ import java.util.concurrent.CompletionStage;
 /** Takes the backup that a new namespace waits for, at any node, and passes it to the founder. */
 @Singleton
 @Replicated
-@NodeWide
 public final class BackupUploads implements NodeService {
     private static final String TOPIC = "upload-backup";
     private static final int DATA_BYTES_MAX = 1 << 20;
@@ -46,11 +43,9 @@ public final class BackupUploads implements NodeService {
     private final Catalog catalog;
     private final Scheduler scheduler;
 
-    /** Created after the front ends, which need this bean. */
-    private final BeanProvider<Founder> founder;
+    private final Founder founder;
 
-    BackupUploads(
-            Group group, Catalog catalog, Scheduler scheduler, BeanProvider<Founder> founder) {
+    BackupUploads(Group group, Catalog catalog, Scheduler scheduler, Founder founder) {
         this.calls = group.calls();
         this.catalog = catalog;
         this.scheduler = scheduler;
@@ -95,7 +90,7 @@ public final class BackupUploads implements NodeService {
             return namespace.getRestore().getSize();
         }
         try {
-            return founder.get().append(namespace, request.getOffset(), request.getData());
+            return founder.append(namespace, request.getOffset(), request.getData());
         } catch (IOException e) {
             throw invalid("node " + namespace.getFounder() + " cannot store the backup: " + e);
         }

@@ -22,7 +22,6 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.MethodTable;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.Features;
 import io.quorate.server.thread.Scheduler;
@@ -36,7 +35,6 @@ import java.util.function.Consumer;
 /** Serves the calls of operators about namespaces, at any node. It does no authorization. */
 @Singleton
 @Replicated
-@NodeWide
 public final class NamespaceCalls {
 
     private static final long CONFIRM_MILLIS = 1_000;

@@ -13,7 +13,6 @@ import io.quorate.api.NodeId;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.config.ClientProtocols;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
@@ -30,7 +29,6 @@ import java.util.stream.Stream;
 /** Joins the catalog with what the nodes report. No method blocks. Thread-safe. */
 @Singleton
 @Replicated
-@NodeWide
 public final class Overviews {
 
     private final Catalog catalog;

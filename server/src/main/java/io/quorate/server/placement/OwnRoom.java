@@ -6,7 +6,6 @@ import io.quorate.api.Member;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.disk.DiskMonitor;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NodeInfo;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 /** Reports this node's room for replicas. Thread-safe. */
 @Singleton
 @Replicated
-@NodeWide
 final class OwnRoom implements NodeInfoPart {
 
     /** Replicas leave a twentieth of a disk free, up to this. */

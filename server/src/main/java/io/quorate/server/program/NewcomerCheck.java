@@ -14,7 +14,6 @@ import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.peer.Features;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.PeerDirectory;
-import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,6 @@ import java.util.concurrent.TimeUnit;
  * programs. The node is not a peer yet, so it is asked at its client port which features it
  * supports.
  */
-@Singleton
 public final class NewcomerCheck {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -36,7 +34,7 @@ public final class NewcomerCheck {
     private final PeerDirectory peers;
     private final PeerConnections connections;
 
-    NewcomerCheck(
+    public NewcomerCheck(
             VersionedStore store,
             MemberPrograms members,
             PeerDirectory peers,

@@ -10,7 +10,6 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.StopSignal;
 import io.quorate.server.meter.NodeHistory;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * Stops the node at damage that only a restart can repair.
  */
 @Singleton
-@NodeWide
 @Replicated
 final class ScrubService implements NodeService, StatusPart, Scrubber.Owner {
     private final NodeConfig config;

@@ -8,7 +8,6 @@ import io.quorate.api.NodeId;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.FrontEndAddresses;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.OpenPorts;
 import jakarta.inject.Singleton;
@@ -20,7 +19,6 @@ import java.util.Optional;
  * Thread-safe.
  */
 @Singleton
-@NodeWide
 public final class NamespaceAddresses {
     private final NodeConfig config;
     private final ConsensusEngine cluster;

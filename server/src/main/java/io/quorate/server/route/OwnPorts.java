@@ -10,7 +10,6 @@ import io.quorate.kv.protocol.namespace.SharedFrontEnd;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
@@ -33,7 +32,6 @@ import org.slf4j.LoggerFactory;
 /** Keeps this node listening at the own ports of all namespaces in its copy of the catalog. */
 @Singleton
 @Replicated
-@NodeWide
 public final class OwnPorts implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(OwnPorts.class);
     private static final long PERIOD_MILLIS = 1_000;

@@ -10,7 +10,6 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.namespace.Tunnel;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.thread.Scheduler;
@@ -27,7 +26,6 @@ import java.util.function.BooleanSupplier;
  */
 @Singleton
 @Replicated
-@NodeWide
 final class Relay implements NodeService {
     private final NodeId self;
     private final ServedReplicas replicas;

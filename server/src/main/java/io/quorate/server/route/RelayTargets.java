@@ -4,7 +4,6 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.NodeId;
 import io.quorate.server.catalog.ReplicaReports;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerDirectory;
 import jakarta.inject.Singleton;
@@ -19,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArraySet;
 /** Ranks the nodes that may serve a namespace, by their last reports. Thread-safe. */
 @Singleton
 @Replicated
-@NodeWide
 final class RelayTargets {
     /** From the best to the worst. */
     private enum Prospect {

@@ -14,7 +14,6 @@ import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.protocol.namespace.Tunnel;
 import io.quorate.server.access.Gate;
 import io.quorate.server.catalog.Catalog;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.users.NamespaceLookup;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -22,7 +21,6 @@ import java.util.function.BooleanSupplier;
 
 /** The router of a node, for all its ports and namespaces. */
 @Singleton
-@NodeWide
 public final class Router implements NamespaceRouter {
     private final NamespaceLookup lookup;
     private final AccessControl usersOfDefault;

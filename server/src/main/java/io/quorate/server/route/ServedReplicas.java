@@ -1,7 +1,6 @@
 package io.quorate.server.route;
 
 import io.quorate.server.catalog.Catalog;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
@@ -12,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** This node's running replicas of further namespaces, as its ports see them. Thread-safe. */
 @Singleton
-@NodeWide
 public final class ServedReplicas {
     private static final long PERIOD_MILLIS = 500;
 

@@ -6,11 +6,9 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Settings;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.SwitchableEngine;
-import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +18,7 @@ import java.util.TreeMap;
  * Reports the members that differ from this node in a setting that safety needs equal. No member is
  * refused for it, since an operator changes settings one node at a time.
  */
-@Singleton
-@Replicated
-final class DifferingSettings implements NodeInfoPart, StatusPart {
+public final class DifferingSettings implements NodeInfoPart, StatusPart {
     private static final String QUORUM = "quorum";
     private static final String LEASE_READS = "lease_reads";
 
@@ -33,7 +29,7 @@ final class DifferingSettings implements NodeInfoPart, StatusPart {
     private final SwitchableEngine engine;
     private final PeerDirectory peers;
 
-    DifferingSettings(SwitchableEngine engine, PeerDirectory peers) {
+    public DifferingSettings(SwitchableEngine engine, PeerDirectory peers) {
         this.engine = engine;
         this.peers = peers;
     }

@@ -4,8 +4,6 @@ import io.quorate.admin.status.ProcessMemory;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.thread.Readers;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -14,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /** The size of a node: its keys, and its use of memory and disk. */
-@Singleton
 public final class Footprint implements StatusPart {
 
     /**
@@ -39,8 +36,7 @@ public final class Footprint implements StatusPart {
     private volatile long countedApplied;
     private volatile OptionalLong keys = OptionalLong.empty();
 
-    @Inject
-    Footprint(KvDatabase database, Readers readers) {
+    public Footprint(KvDatabase database, Readers readers) {
         this(database, readers.forQueries(), System::nanoTime);
     }
 

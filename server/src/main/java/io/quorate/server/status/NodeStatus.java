@@ -4,21 +4,32 @@ import io.quorate.admin.status.StatusNotes;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Version;
-import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Assembles the status of this node from its {@link StatusPart}s. */
-@Singleton
 public final class NodeStatus {
     private final NodeConfig config;
-    private final List<StatusPart> parts;
-    private final Optional<StatusFilter> filter;
+    private final List<StatusPart> parts = new CopyOnWriteArrayList<>();
+    private final List<StatusPart> last;
+    private volatile StatusFilter filter = status -> {};
 
-    NodeStatus(NodeConfig config, List<StatusPart> parts, Optional<StatusFilter> filter) {
-        this.filter = filter;
+    /**
+     * @param last the parts that come after all that are added
+     */
+    public NodeStatus(NodeConfig config, StatusPart first, List<StatusPart> last) {
         this.config = config;
-        this.parts = parts;
+        this.last = last;
+        parts.add(first);
+    }
+
+    public <T extends StatusPart> T add(T part) {
+        parts.add(part);
+        return part;
+    }
+
+    public void setFilter(StatusFilter filter) {
+        this.filter = filter;
     }
 
     /** The present status, with the members' addresses for the main client protocol. */
@@ -31,7 +42,8 @@ public final class NodeStatus {
                         .setStore(config.store())
                         .setVersion(Version.TEXT);
         parts.forEach(part -> part.addTo(status));
-        filter.ifPresent(last -> last.adapt(status));
+        last.forEach(part -> part.addTo(status));
+        filter.adapt(status);
         StatusNotes.explainConcerns(status);
         return status;
     }

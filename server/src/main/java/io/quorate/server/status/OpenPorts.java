@@ -7,7 +7,6 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.ClientAccess;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.NodeConfig;
-import jakarta.inject.Singleton;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /** The ports that this node has opened, with the addresses at which they listen. Thread-safe. */
-@Singleton
 public final class OpenPorts implements StatusPart {
 
     /**
@@ -33,7 +31,7 @@ public final class OpenPorts implements StatusPart {
 
     private volatile BooleanSupplier admitsAnonymous = () -> false;
 
-    OpenPorts(NodeConfig config) {
+    public OpenPorts(NodeConfig config) {
         this.config = config;
     }
 

@@ -3,13 +3,11 @@ package io.quorate.server.status;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NodeInfo;
-import jakarta.inject.Singleton;
 
 /**
  * Whether this node had a concern at its last health check. The node includes this flag in the
  * information about itself that it sends to its peers. Thread-safe.
  */
-@Singleton
 public final class OwnHealth implements NodeInfoPart {
     private volatile boolean needsPerson;
 

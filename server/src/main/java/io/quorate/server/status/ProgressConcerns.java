@@ -3,17 +3,13 @@ package io.quorate.server.status;
 import io.quorate.admin.status.StatusNotes;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.group.Group;
-import io.quorate.server.lifecycle.Replicated;
-import jakarta.inject.Singleton;
 import java.util.Set;
 
 /**
  * Reports the group's concerns about its progress. For its other concerns, the server has parts
  * that know more, such as the free space of its disk.
  */
-@Singleton
-@Replicated
-final class ProgressConcerns implements StatusPart {
+public final class ProgressConcerns implements StatusPart {
     private static final Set<String> KINDS =
             Set.of(
                     ConcernKind.MEMBER_BEHIND.word(),
@@ -22,7 +18,7 @@ final class ProgressConcerns implements StatusPart {
 
     private final Group group;
 
-    ProgressConcerns(Group group) {
+    public ProgressConcerns(Group group) {
         this.group = group;
     }
 

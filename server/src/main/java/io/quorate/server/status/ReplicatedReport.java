@@ -1,7 +1,5 @@
 package io.quorate.server.status;
 
-import io.micronaut.core.annotation.Order;
-import io.micronaut.core.order.Ordered;
 import io.quorate.admin.status.MemberReport;
 import io.quorate.api.Member;
 import io.quorate.kv.v1.ClusterHealthReply;
@@ -9,23 +7,18 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerDirectory;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The engine's part of the status of a node in a cluster. */
-@Singleton
-@Replicated
-@Order(Ordered.HIGHEST_PRECEDENCE)
-final class ReplicatedReport implements EngineReport {
+public final class ReplicatedReport implements EngineReport {
     private final NodeConfig config;
     private final MemberReport member;
     private final PeerDirectory peers;
     private final OwnHealth health;
 
-    ReplicatedReport(
+    public ReplicatedReport(
             NodeConfig config,
             SwitchableEngine engine,
             Group group,

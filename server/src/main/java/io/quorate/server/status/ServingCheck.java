@@ -9,7 +9,6 @@ import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -17,7 +16,6 @@ import java.util.concurrent.TimeUnit;
  * Decides whether this node reports itself as able to serve clients. All client protocols and
  * health checks use this decision; the checks also ask whether writes work. Thread-safe.
  */
-@Singleton
 public final class ServingCheck {
 
     private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -41,7 +39,7 @@ public final class ServingCheck {
     private CompletableFuture<ServingState> settled =
             CompletableFuture.completedFuture(ServingState.ELECTING);
 
-    ServingCheck(ConsensusEngine engine, Transport transport, Scheduler scheduler) {
+    public ServingCheck(ConsensusEngine engine, Transport transport, Scheduler scheduler) {
         this.engine = engine;
         this.transport = transport;
         this.scheduler = scheduler;

@@ -1,7 +1,5 @@
 package io.quorate.server.status;
 
-import io.micronaut.core.annotation.Order;
-import io.micronaut.core.order.Ordered;
 import io.quorate.admin.status.ClusterHealth;
 import io.quorate.admin.status.MemberReport;
 import io.quorate.api.ConsensusEngine;
@@ -9,8 +7,6 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.lifecycle.Standalone;
-import jakarta.inject.Singleton;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,14 +14,11 @@ import java.util.function.Function;
 /**
  * The engine's part of a standalone node's status, which has no members and no consensus details.
  */
-@Singleton
-@Standalone
-@Order(Ordered.HIGHEST_PRECEDENCE)
-final class StandaloneReport implements EngineReport {
+public final class StandaloneReport implements EngineReport {
     private final ConsensusEngine engine;
     private final OwnHealth health;
 
-    StandaloneReport(ConsensusEngine engine, OwnHealth health) {
+    public StandaloneReport(ConsensusEngine engine, OwnHealth health) {
         this.engine = engine;
         this.health = health;
     }

@@ -11,7 +11,6 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -20,8 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
  * Reports each {@link UnfinishedCopy}. A status must not wait for the store, so the records are
  * read shortly after each change of the state.
  */
-@Singleton
-final class UnfinishedCopies implements NodeService, StatusPart {
+public final class UnfinishedCopies implements NodeService, StatusPart {
     private static final long DELAY_MILLIS = 200;
     private static final int REPORTED_MAX = 16;
     private static final int DESCRIPTION_BYTES_MAX = 300;
@@ -41,7 +39,7 @@ final class UnfinishedCopies implements NodeService, StatusPart {
     private final SharedTask reading;
     private volatile List<UnfinishedCopy> copies = List.of();
 
-    UnfinishedCopies(VersionedStore store, Scheduler scheduler, Readers readers) {
+    public UnfinishedCopies(VersionedStore store, Scheduler scheduler, Readers readers) {
         this.store = store;
         this.reading =
                 new SharedTask(task -> scheduler.after(DELAY_MILLIS, task), this::startReading);

@@ -16,7 +16,6 @@ import io.quorate.server.meter.Meters;
 import io.quorate.server.meter.Subjects;
 import io.quorate.server.status.NodeStatus;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +34,6 @@ import java.util.function.Function;
  * It asks the members over the peer transport, so it needs no credentials and no leader. Its
  * callers check the right to see keys.
  */
-@Singleton
 public final class ClusterTop {
 
     private static final long PEER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -53,7 +51,7 @@ public final class ClusterTop {
     private final Executor readers;
     private final Map<String, LargestKeys> scans = new ConcurrentHashMap<>();
 
-    ClusterTop(
+    public ClusterTop(
             Meters meters,
             KeyCounts counts,
             NodeStatus status,

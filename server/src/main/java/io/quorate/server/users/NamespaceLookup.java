@@ -15,7 +15,6 @@ import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.group.KvGroup;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.peer.PeerDirectory;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -32,7 +31,6 @@ import java.util.function.Supplier;
  * Thread-safe; no method blocks.
  */
 @Singleton
-@NodeWide
 public final class NamespaceLookup {
 
     private final Optional<? extends Supplier<Users>> file;
@@ -46,12 +44,14 @@ public final class NamespaceLookup {
             NodeCredentials credentials,
             StoredUsers stored,
             KvGroup group,
-            Optional<Catalog> catalog) {
+            Optional<Catalog> catalog,
+            UserScope.OfDefault scope) {
         this(
                 credentials.users(),
                 stored::index,
                 catalog.map(known -> use(known, group.node().peers())).orElse(() -> false),
                 name -> catalog.flatMap(all -> all.known(name)).isPresent());
+        scope.follow(isInUse);
     }
 
     NamespaceLookup(

@@ -14,19 +14,15 @@ import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.kv.protocol.access.UserRules;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.server.audit.NodeAudit;
-import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.lifecycle.NodeService;
-import jakarta.inject.Singleton;
 import java.net.InetAddress;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** The users of one namespace at this node, as its front ends and pages see them. */
-@Singleton
 public final class NodeAccess implements AccessControl, NodeService {
 
     /** The expiry of a token is noticed within 2^27 ns, or 0.13 s. */
@@ -38,32 +34,17 @@ public final class NodeAccess implements AccessControl, NodeService {
     private final Logins logins;
     private final UserUpdates updates;
 
-    /**
-     * @param threads absent in a further namespace, as is {@code lookup}
-     */
-    NodeAccess(
+    public NodeAccess(
             NodeCredentials credentials,
             StoredUsers stored,
             NodeAudit audit,
-            Optional<NamespaceHome> home,
-            Optional<UserThreads> threads,
-            Optional<NamespaceLookup> lookup) {
-        UserThreads shared =
-                threads.orElseGet(() -> home.orElseThrow().node().getBean(UserThreads.class));
+            UserScope scope,
+            UserThreads threads) {
         this.stored = stored;
-        this.callers =
-                home.isPresent()
-                        ? new Callers(
-                                        credentials.users(),
-                                        home.get().node().getBean(StoredUsers.class)
-                                                ::indexUnlessOutdated,
-                                        Instant::now)
-                                .inNamespace(home.get().name(), stored::index)
-                        : new Callers(credentials.users(), stored::index, Instant::now)
-                                .besideNamespaces(lookup.orElseThrow()::isInUse);
+        this.callers = scope.callers(credentials.users(), stored);
         this.audit = audit;
-        this.logins = shared.logins();
-        this.updates = new UserUpdates(stored, callers, audit, shared);
+        this.logins = threads.logins();
+        this.updates = new UserUpdates(stored, callers, audit, threads);
     }
 
     public Callers callers() {

@@ -5,7 +5,6 @@ import io.quorate.server.catalog.Catalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
@@ -23,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
  */
 @Singleton
 @Replicated
-@NodeWide
 final class SavedUsersRevision implements NodeService {
 
     static final String FILE = "users-revision";

@@ -3,7 +3,6 @@ package io.quorate.server.users;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.state.VersionedStore;
-import io.quorate.server.catalog.NamespaceHome;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.Features;
@@ -15,7 +14,6 @@ import io.quorate.server.record.RecordFeed;
 import io.quorate.server.record.StoredRecord;
 import io.quorate.server.status.EngineReport;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +27,6 @@ import java.util.function.Supplier;
  * the cluster's state, which a request reaches through the leader; {@link #isCurrent} says whether
  * that is to be feared.
  */
-@Singleton
 public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPart {
 
     private static final long FIRST_READ_POLL_MILLIS = 100;
@@ -57,12 +54,8 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
 
     private volatile Runnable listener = () -> {};
 
-    StoredUsers(
-            KvGroup group,
-            VersionedStore store,
-            EngineReport report,
-            Optional<NamespaceHome> home) {
-        this.ofDefault = home.map(namespace -> namespace.node().getBean(StoredUsers.class));
+    public StoredUsers(KvGroup group, VersionedStore store, EngineReport report, UserScope scope) {
+        this.ofDefault = scope.operators();
         this.feed =
                 new RecordFeed(
                         Features.USERS_PROGRAM, group, store, record -> adopt(tableOf(record)));

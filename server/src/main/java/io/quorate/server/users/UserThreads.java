@@ -7,7 +7,6 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.thread.DaemonThreads;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
@@ -26,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The two threads on which all namespaces of a node check passwords and change their users. */
 @Singleton
-@NodeWide
-final class UserThreads implements NodeService {
+public final class UserThreads implements NodeService {
 
     /** How long one change of a further namespace may go on hashing passwords. */
     private static final long EDIT_MILLIS_MAX = 3_000;

@@ -20,7 +20,6 @@ import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.program.MissingPrograms;
 import io.quorate.server.program.ProgramCommands;
 import io.quorate.server.program.StateResumption;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +29,6 @@ import java.util.concurrent.CompletionStage;
  * Answers dry runs of writes: it makes the checks that come before a proposal, and proposes
  * nothing. Thread-safe.
  */
-@Singleton
 public final class DryRuns {
 
     private final NodeConfig config;
@@ -43,7 +41,7 @@ public final class DryRuns {
     private final Optional<HistoryGate> history;
     private final MethodTable service;
 
-    DryRuns(
+    public DryRuns(
             NodeConfig config,
             ConsensusEngine engine,
             DivergenceMonitor divergence,

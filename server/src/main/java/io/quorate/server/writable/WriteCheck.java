@@ -16,7 +16,6 @@ import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.ServingCheck;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
-import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
  * Knows whether writes at this node would work, for the health checks and the status. It keeps a
  * {@link WriteProbe} for plain writes, and one for the program of each front end. Thread-safe.
  */
-@Singleton
 public final class WriteCheck implements StatusPart {
 
     private static final String PLAIN = "";
@@ -45,7 +43,7 @@ public final class WriteCheck implements StatusPart {
     private final Map<String, WriteProbe> byProgram = new ConcurrentHashMap<>();
     private volatile Runnable onChange = () -> {};
 
-    WriteCheck(
+    public WriteCheck(
             NodeConfig config,
             ConsensusEngine engine,
             ServingCheck serving,

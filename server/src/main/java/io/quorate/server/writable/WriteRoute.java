@@ -11,7 +11,6 @@ import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.forward.PeerForwarding;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,7 +20,6 @@ import java.util.concurrent.TimeUnit;
  * Sends a dry run the way that a write goes: to this node, and from a follower to the leader. It
  * explains what has stopped it. Thread-safe.
  */
-@Singleton
 public final class WriteRoute {
 
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -30,7 +28,7 @@ public final class WriteRoute {
     private final DryRuns dryRuns;
     private final PeerForwarding peers;
 
-    WriteRoute(NodeConfig config, DryRuns dryRuns, PeerForwarding peers) {
+    public WriteRoute(NodeConfig config, DryRuns dryRuns, PeerForwarding peers) {
         this.config = config;
         this.dryRuns = dryRuns;
         this.peers = peers;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
+import io.quorate.api.EngineContext;
 import io.quorate.api.Handshake;
 import io.quorate.api.Membership;
 import io.quorate.api.Providers;
@@ -29,8 +30,8 @@ import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.runtime.generation.Engines;
-import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.forward.ForwardingService;
 import io.quorate.server.forward.PeerForwarding;
@@ -47,6 +48,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
@@ -161,27 +163,36 @@ class TwoGroupsTest {
 
     private Hosted host(SharedParts node, Storage storage, int number) {
         NodeConfig config = node.config();
-        GroupHome home =
-                new GroupHome(number, directory.resolve(address(config.self().value(), number)));
+        Engines engines = Engines.onClassPath(config::engineSettings);
         KvStoreProvider memory = KvStoreProvider.all().named("memory");
         VersionedStore store =
                 new VersionedStore(
                         memory.open(
                                 new KvStoreContext(
-                                        home.folder(),
+                                        directory.resolve(address(config.self().value(), number)),
                                         config.kvLimits(),
                                         false,
                                         Settings.defaults(memory))));
         Group group =
                 open.add(
-                        GroupFactory.assemble(
-                                home,
-                                config,
-                                node.transport(),
-                                Membership.initial(config.members()),
-                                new StoredGroup(storage, "raft", Map.of()),
-                                Engines.onClassPath(config::engineSettings),
-                                new KvStateMachine(store)));
+                        GroupBuilder.of(
+                                        new EngineContext(
+                                                config.cluster(),
+                                                number,
+                                                0,
+                                                config.self(),
+                                                Membership.initial(config.members()),
+                                                node.transport(),
+                                                storage,
+                                                new KvStateMachine(store),
+                                                config.engineLimits(),
+                                                Settings.of(
+                                                        engines.needed("raft"),
+                                                        config.engineSettings("raft")),
+                                                Objects.hash(config.self(), number)),
+                                        "raft",
+                                        engines)
+                                .build());
         KvGroup parts = new KvGroup(node, number, group.engine(), store);
         MethodTable handlers = new MethodTable(new Failures(member -> ""));
         ForwardingService service = parts.forwardingFor(handlers, member -> "");

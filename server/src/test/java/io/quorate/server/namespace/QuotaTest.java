@@ -28,8 +28,8 @@ class QuotaTest {
             TestNamespaces namespaces = new TestNamespaces(nodes);
             nodes.leader();
             namespaces.create("shop", "raft", 1);
-            ReplicatedDatabase shop = namespaces.part(1, "shop", ReplicatedDatabase.class);
-            NodeStatus status = namespaces.part(1, "shop", NodeStatus.class);
+            ReplicatedDatabase shop = namespaces.replica(1, "shop").group().database();
+            NodeStatus status = namespaces.replica(1, "shop").status();
             for (int key = 0; key < 40; key++) {
                 awaitPut(shop, key);
             }
@@ -41,8 +41,8 @@ class QuotaTest {
                     () -> put(shop, 0).contains("'shop' has no room in its quota of 1 MiB"));
             assertThat(Concern.allOf(status.get().build()))
                     .anyMatch(each -> each.problem().contains("quota"));
-            assertThat(put(namespaces.part(1, ReplicatedDatabase.class), 0)).isEmpty();
-            assertThat(namespaces.part(1, NodeStatus.class).get().getDiskFull()).isFalse();
+            assertThat(put(namespaces.replica(1, "default").group().database(), 0)).isEmpty();
+            assertThat(namespaces.replica(1, "default").status().get().getDiskFull()).isFalse();
 
             assertThat(run(shop, new KvOperation.Delete("default", key(63)))).isEmpty();
             awaitPut(shop, 63);

@@ -7,10 +7,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.node.TestNamespaces;
@@ -70,7 +68,8 @@ class ReplicaMovesTest {
     private static void put(TestNamespaces namespaces, int node, String namespace, String value) {
         KvService service =
                 namespaces
-                        .part(node, namespace, KvGroup.class)
+                        .replica(node, namespace)
+                        .group()
                         .forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
         WriteRequest.Builder write = WriteRequest.newBuilder();
         write.getPutBuilder()
@@ -90,7 +89,8 @@ class ReplicaMovesTest {
         TestNodes.await(
                 () ->
                         namespaces
-                                .part(node, namespace, VersionedStore.class)
+                                .replica(node, namespace)
+                                .versions()
                                 .get("default", KEY)
                                 .equals(Optional.of(Bytes.utf8(value))));
     }

@@ -3,13 +3,12 @@ package io.quorate.server.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.runtime.digest.DivergenceMark;
-import io.quorate.server.catalog.OpenNamespaces;
-import io.quorate.server.lifecycle.Container;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.replica.KvReplica;
+import io.quorate.server.replica.OpenNamespaces;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -36,11 +35,7 @@ class ReplicaRepairTest {
             Path shop = cluster.folder(3, "shop").path();
             Path alone = cluster.folder(3, "alone").path();
             Path log = ReplicaFolder.logOf(cluster.config(3));
-            cluster.namespaces
-                    .part(3, "shop", ConsensusEngine.class)
-                    .snapshot()
-                    .toCompletableFuture()
-                    .join();
+            cluster.namespaces.replica(3, "shop").engine().snapshot().toCompletableFuture().join();
 
             cluster.whileStopped(
                     3,
@@ -145,7 +140,7 @@ class ReplicaRepairTest {
             cluster.put(1, "alone", "a");
             cluster.whileStopped(1, () -> {});
             cluster.awaitValue(1, "alone", "a");
-            Container damaged =
+            KvReplica damaged =
                     cluster.namespaces.part(1, OpenNamespaces.class).get("alone").orElseThrow();
             damage(cluster.folder(1, "alone").path(), ".sst");
             TestNodes.await(

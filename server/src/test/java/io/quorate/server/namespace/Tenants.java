@@ -6,12 +6,10 @@ import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.node.TestNamespaces;
@@ -57,7 +55,8 @@ final class Tenants implements AutoCloseable {
     void put(int node, String namespace, String value) {
         KvService service =
                 namespaces
-                        .part(node, namespace, KvGroup.class)
+                        .replica(node, namespace)
+                        .group()
                         .forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
         WriteRequest.Builder write = WriteRequest.newBuilder();
         write.getPutBuilder()
@@ -77,7 +76,8 @@ final class Tenants implements AutoCloseable {
                 () -> {
                     try {
                         return namespaces
-                                .part(node, namespace, VersionedStore.class)
+                                .replica(node, namespace)
+                                .versions()
                                 .get("default", Bytes.utf8("key"))
                                 .equals(Optional.of(Bytes.utf8(value)));
                     } catch (RuntimeException closedMeanwhile) {

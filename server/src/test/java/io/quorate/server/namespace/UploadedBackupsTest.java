@@ -7,13 +7,11 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceRestore;
 import io.quorate.admin.v1.UploadBackupRequest;
 import io.quorate.api.StateSnapshot;
-import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSource;
 import io.quorate.runtime.backup.BackupWriter;
 import io.quorate.runtime.backup.StagedFile;
-import io.quorate.runtime.node.NestedNode;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.node.TestNodes;
@@ -52,7 +50,11 @@ class UploadedBackupsTest {
 
             // As after a crash between storing the group and its state.
             upload(cluster, 0, bytes.substring(0, 50));
-            cluster.namespaces.part(3, "shop", NestedNode.class).found(2, "paxos", Map.of());
+            cluster.namespaces
+                    .part(3, NamespaceHost.class)
+                    .node()
+                    .orElseThrow()
+                    .found(2, "paxos", Map.of());
             cluster.whileStopped(3, () -> {});
             cluster.awaitProblem(3, "copy", "it has 50 of the");
             upload(cluster, 50, bytes.substring(50));
@@ -76,8 +78,7 @@ class UploadedBackupsTest {
         Path file = directory.resolve("shop.backup");
         NodeConfig node = cluster.config(3);
         try (StagedFile staged = new StagedFile(file);
-                StateSnapshot state =
-                        cluster.namespaces.part(3, "shop", VersionedStore.class).view()) {
+                StateSnapshot state = cluster.namespaces.replica(3, "shop").versions().view()) {
             BackupWriter.save(
                     BackupOrigin.ofServer(node.cluster(), node.self()),
                     "raft",

@@ -2,8 +2,10 @@ package io.quorate.server.node;
 
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.server.catalog.Catalog;
-import io.quorate.server.catalog.OpenNamespaces;
+import io.quorate.server.replica.KvReplica;
+import io.quorate.server.replica.OpenNamespaces;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,15 +19,18 @@ public final class TestNamespaces {
         this.nodes = nodes;
     }
 
-    /** A part of a node, and of its namespace {@code default}. */
+    /** A part that a node has once. */
     public <T> T part(int node, Class<T> type) {
-        return nodes.node(node).part(type);
+        return nodes.node(node).container().beans().getBean(type);
     }
 
-    /** A part of a node's running replica. */
-    public <T> T part(int node, String namespace, Class<T> type) {
+    /** A node's running replica, also that of {@code default}. */
+    public KvReplica replica(int node, String namespace) {
+        if (namespace.equals(NamespaceRouter.DEFAULT)) {
+            return part(node, KvReplica.class);
+        }
         TestNodes.await(() -> runs(node, namespace));
-        return part(node, OpenNamespaces.class).get(namespace).orElseThrow().part(type);
+        return part(node, OpenNamespaces.class).get(namespace).orElseThrow();
     }
 
     public boolean runs(int node, String namespace) {

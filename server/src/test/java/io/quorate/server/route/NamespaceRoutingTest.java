@@ -40,12 +40,10 @@ import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.process.UnusedPorts;
-import io.quorate.server.access.Gate;
 import io.quorate.server.meter.Meters;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.status.OpenPorts;
-import io.quorate.server.status.ServingCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -153,7 +151,7 @@ class NamespaceRoutingTest {
                 call(connection, KvMethod.WRITE, put("k1", 1));
                 assertThat(call(connection, KvMethod.GET, GET).getFound()).isTrue();
             }
-            assertThat(namespaces.part(1, ServingCheck.class).state().isServing()).isFalse();
+            assertThat(namespaces.replica(1, "default").health().state().isServing()).isFalse();
         }
     }
 
@@ -176,7 +174,8 @@ class NamespaceRoutingTest {
             KvConnection operator = connect(nodes.address(2), KvSecurity.NONE.inNamespace("shop"));
             call(operator, KvMethod.WRITE, put("k0", 1));
             namespaces
-                    .part(1, "shop", Gate.class)
+                    .replica(1, "shop")
+                    .gate()
                     .access()
                     .changeUsers(new Requester("", "", "", ""), users -> users.put(alice()))
                     .toCompletableFuture()
@@ -214,7 +213,7 @@ class NamespaceRoutingTest {
                                                             .replace(name, ""))
                                     .distinct())
                     .hasSize(1);
-            Meters ofDefault = namespaces.part(2, Meters.class);
+            Meters ofDefault = namespaces.replica(2, "default").meters();
             assertThat(ofDefault.times((kind, how) -> how == RequestOutcome.REJECTED).count())
                     .isZero();
 
@@ -261,7 +260,7 @@ class NamespaceRoutingTest {
                                                             .join())
                                     .getMessage()
                                     .contains("the namespace cannot be served now"));
-            TestNodes.await(() -> namespaces.part(2, ServingCheck.class).state().isServing());
+            TestNodes.await(() -> namespaces.replica(2, "default").health().state().isServing());
         }
     }
 

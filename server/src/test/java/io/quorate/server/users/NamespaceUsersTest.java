@@ -65,13 +65,13 @@ class NamespaceUsersTest {
             nodes.stop(2);
             nodes.stop(3);
 
-            AccessControl stuck = namespaces.part(1, "stuck", NodeAccess.class);
+            AccessControl stuck = namespaces.replica(1, "stuck").gate().access();
             CompletableFuture<?> last =
                     Stream.generate(() -> add(stuck, "bob", "b"))
                             .limit(100)
                             .reduce((earlier, later) -> later)
                             .orElseThrow();
-            AccessControl shop = namespaces.part(1, "shop", NodeAccess.class);
+            AccessControl shop = namespaces.replica(1, "shop").gate().access();
             add(shop, "alice", "a").join();
             add(shop, "default", "d").join();
             assertThat(last).isNotDone();
@@ -82,7 +82,8 @@ class NamespaceUsersTest {
             assertThatThrownBy(() -> logIn(shop, "shop.alice", "d")).hasMessageContaining("wrong");
             assertThat(shop.isCurrent()).isTrue();
             assertThat(shop.audit().refusals()).hasSize(1);
-            assertThat(namespaces.part(1, NodeAccess.class).audit().refusals()).isEmpty();
+            assertThat(namespaces.replica(1, "default").gate().access().audit().refusals())
+                    .isEmpty();
 
             Path audit = AuditConfig.of(nodes.node(1).config()).file();
             nodes.stop(1);
@@ -103,7 +104,9 @@ class NamespaceUsersTest {
             TestNamespaces namespaces = new TestNamespaces(nodes);
             namespaces.create("shop", "raft", 1);
             namespaces
-                    .part(1, NodeAccess.class)
+                    .replica(1, "default")
+                    .gate()
+                    .access()
                     .changeUsers(WHO, editor -> editor.setLoginRequired(true))
                     .toCompletableFuture()
                     .join();
@@ -115,7 +118,7 @@ class NamespaceUsersTest {
             }
             nodes.start(1);
 
-            AccessControl shop = namespaces.part(1, "shop", NodeAccess.class);
+            AccessControl shop = namespaces.replica(1, "shop").gate().access();
             assertThat(shop.identify(CALLER).isKnown()).isFalse();
         }
     }

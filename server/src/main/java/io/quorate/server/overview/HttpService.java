@@ -1,4 +1,4 @@
-package io.quorate.server.observe;
+package io.quorate.server.overview;
 
 import io.quorate.admin.page.HttpFrontEnd;
 import io.quorate.server.config.NodeConfig;
@@ -6,42 +6,42 @@ import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.http.HttpPort;
 import io.quorate.server.http.RepairProbes;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.lifecycle.NodeWide;
+import io.quorate.server.observe.ReplicaPages;
+import io.quorate.server.replica.KvReplica;
 import io.quorate.server.status.OpenPorts;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the {@link ServerPages} of this node, if its config has an HTTP address. */
+/** Serves the {@link NodePages} of this node, if its config has an HTTP address. */
 @Singleton
-@NodeWide
 final class HttpService implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(HttpService.class);
 
     private final NodeConfig config;
     private final NodeCredentials credentials;
-    private final Provider<ServerPages> pages;
+    private final ReplicaPages pages;
+    private final NamespacePages namespaces;
     private final OpenPorts ports;
     private final RepairProbes probes;
     private @Nullable HttpFrontEnd http;
 
-    /**
-     * @param pages creates the pages only when this service starts, since their metrics need a
-     *     running node
-     */
     HttpService(
             NodeConfig config,
             NodeCredentials credentials,
-            Provider<ServerPages> pages,
-            OpenPorts ports,
+            KvReplica ofDefault,
+            NamespacePages namespaces,
+            Optional<NamespaceStartup> startup,
             RepairProbes probes) {
         this.config = config;
         this.credentials = credentials;
-        this.pages = pages;
-        this.ports = ports;
+        this.pages = ofDefault.pages();
+        this.namespaces = namespaces;
+        this.ports = ofDefault.ports();
         this.probes = probes;
+        startup.ifPresent(replicas -> pages.view().setNodeProblem(replicas::problem));
     }
 
     @Override
@@ -54,7 +54,7 @@ final class HttpService implements NodeService {
         if (config.httpAddress().isEmpty()) {
             return;
         }
-        ServerPages created = pages.get();
+        NodePages created = new NodePages(config, pages, namespaces);
         // After a repair, RepairProbes still listens at the HTTP address. Stop it to free the port.
         probes.stop();
         http = HttpPort.open(config, credentials.tls(), created::answer);

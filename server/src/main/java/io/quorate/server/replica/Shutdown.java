@@ -1,67 +1,68 @@
-package io.quorate.server.node;
+package io.quorate.server.replica;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Transport;
+import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
-import io.quorate.server.frontend.FrontEnds;
+import io.quorate.server.frontend.HealthReports;
 import io.quorate.server.group.Handover;
+import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.Watches;
 import io.quorate.server.lifecycle.StopSignal;
-import jakarta.inject.Singleton;
+import io.quorate.server.status.OpenPorts;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a running node out of service before it is closed: after a failure, a divergence, a normal
- * stop or a kill.
+ * Takes a running replica out of service before it is closed: after a failure, a divergence, a
+ * normal stop or a kill.
  */
-@Singleton
 public final class Shutdown {
     private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
 
     private final NodeConfig config;
     private final ConsensusEngine engine;
     private final Transport transport;
-    private final FrontEnds frontEnds;
+    private final HealthReports health;
+    private final OpenPorts ports;
     private final Watches watches;
     private final StopSignal signal;
     private volatile boolean killed;
 
     Shutdown(
-            NodeConfig config,
-            ConsensusEngine engine,
-            Transport transport,
-            FrontEnds frontEnds,
-            Watches watches,
+            KvGroup group,
+            HealthReports health,
+            OpenPorts ports,
             StopSignal signal,
             DivergenceMonitor divergence) {
-        this.config = config;
-        this.engine = engine;
-        this.transport = transport;
-        this.frontEnds = frontEnds;
-        this.watches = watches;
+        this.config = group.node().config();
+        this.engine = group.engine();
+        this.transport = group.node().transport();
+        this.health = health;
+        this.ports = ports;
+        this.watches = group.watches();
         this.signal = signal;
         divergence.onDivergence(this::leaveAfter);
     }
 
     /**
-     * Arranges for the node to stop serving clients when one of its components fails. Call it once
-     * the node has started.
+     * Arranges for the replica to stop serving clients when one of its components fails. Call it
+     * once the replica has started.
      *
-     * @return completes when the node has stopped serving
+     * @return completes when the replica has stopped serving
      */
-    public CompletionStage<NodeStop> onFailure() {
+    public CompletionStage<ConsensusError> onFailure() {
         signal.handle(this::stopServing);
-        return signal.stopped().thenApply(NodeStop::new);
+        return signal.stopped();
     }
 
     private void stopServing() {
-        frontEnds.reportNotServing();
+        health.stop();
         watches.close();
     }
 
@@ -70,7 +71,7 @@ public final class Shutdown {
      * refuses to start on that data again.
      */
     private void leaveAfter(ConsensusError.Diverged divergence) {
-        LOG.error("node {}: {}", config.self(), new NodeStop(divergence).message());
+        LOG.error("node {}: {}", config.self(), divergence.message());
         stopServing();
         try {
             new DivergenceMark(config.dataDirectory()).set(divergence);
@@ -93,9 +94,9 @@ public final class Shutdown {
     }
 
     /** Cuts all connections to peers and clients, as a crash does. */
-    void kill() {
+    public void kill() {
         killed = true;
         transport.close();
-        frontEnds.kill();
+        ports.frontEnds().forEach(KvFrontEnd::kill);
     }
 }

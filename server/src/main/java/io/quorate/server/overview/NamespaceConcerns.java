@@ -1,16 +1,15 @@
-package io.quorate.server.observe;
+package io.quorate.server.overview;
 
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.catalog.Catalog;
-import io.quorate.server.catalog.OpenNamespaces;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.placement.Overviews;
+import io.quorate.server.replica.KvReplica;
+import io.quorate.server.replica.OpenNamespaces;
 import io.quorate.server.status.ConcernKind;
-import io.quorate.server.status.OwnHealth;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Inject;
@@ -32,7 +31,6 @@ import java.util.stream.Collectors;
  */
 @Singleton
 @Replicated
-@NodeWide
 final class NamespaceConcerns implements StatusPart {
 
     /** A start, an election or a failed step of a move is over sooner. */
@@ -62,10 +60,7 @@ final class NamespaceConcerns implements StatusPart {
                         catalog.known().getNamespacesCount() == 0
                                 ? List.of()
                                 : overviews.known().getNamespacesList(),
-                name ->
-                        open.get(name)
-                                .filter(replica -> replica.part(OwnHealth.class).needsPerson())
-                                .isPresent(),
+                name -> open.get(name).filter(KvReplica::needsPerson).isPresent(),
                 scheduler::nanoTime);
     }
 

@@ -1,9 +1,8 @@
-package io.quorate.server.observe;
+package io.quorate.server.overview;
 
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.placement.Overviews;
 import io.quorate.server.thread.Scheduler;
@@ -22,7 +21,6 @@ import java.util.function.Supplier;
  */
 @Singleton
 @Replicated
-@NodeWide
 final class NamespaceStartup {
 
     private static final long WAIT_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);

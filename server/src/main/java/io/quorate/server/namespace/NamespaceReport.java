@@ -1,17 +1,14 @@
-package io.quorate.server.observe;
+package io.quorate.server.namespace;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.ConcernStatus;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.catalog.NamespaceHome;
-import io.quorate.server.config.NodeConfig;
-import io.quorate.server.lifecycle.InNamespace;
+import io.quorate.server.replica.KvReplica;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.StatusFilter;
-import jakarta.inject.Singleton;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,8 +18,6 @@ import java.util.Set;
  * Makes a status that of a further namespace: it adds the name, gives the members their real
  * addresses, and leaves out the concerns that only the node's own status should have.
  */
-@Singleton
-@InNamespace
 final class NamespaceReport implements StatusFilter {
 
     private static final Set<String> OF_THE_NODE =
@@ -33,11 +28,11 @@ final class NamespaceReport implements StatusFilter {
     private final OpenPorts ports;
     private final Path nodeFolder;
 
-    NamespaceReport(NamespaceHome home) {
-        this.name = home.name();
-        this.cluster = home.node().getBean(ConsensusEngine.class);
-        this.ports = home.node().getBean(OpenPorts.class);
-        this.nodeFolder = home.node().getBean(NodeConfig.class).dataDirectory();
+    NamespaceReport(String name, KvReplica ofDefault) {
+        this.name = name;
+        this.cluster = ofDefault.engine();
+        this.ports = ofDefault.ports();
+        this.nodeFolder = ofDefault.home().config().dataDirectory();
     }
 
     @Override

@@ -1,13 +1,11 @@
-package io.quorate.server.observe;
+package io.quorate.server.overview;
 
 import io.quorate.api.NodeId;
 import io.quorate.kv.state.HistoryExtent;
-import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.catalog.OpenNamespaces;
 import io.quorate.server.config.ProcessLimits;
-import io.quorate.server.lifecycle.NodeWide;
 import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.replica.OpenNamespaces;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import jakarta.inject.Inject;
@@ -21,7 +19,6 @@ import java.util.function.Supplier;
  */
 @Singleton
 @Replicated
-@NodeWide
 final class NamespaceHeap implements StatusPart {
 
     /** About what a version takes beside its keys and values. */
@@ -41,7 +38,7 @@ final class NamespaceHeap implements StatusPart {
                 ProcessLimits.current().heapBytes(),
                 () ->
                         open.all().values().stream()
-                                .map(replica -> replica.part(VersionedStore.class).historyExtent())
+                                .map(replica -> replica.versions().historyExtent())
                                 .toList());
     }
 

@@ -1,4 +1,4 @@
-package io.quorate.server.observe;
+package io.quorate.server.overview;
 
 import io.quorate.admin.json.Json;
 import io.quorate.admin.page.Reply;
@@ -10,10 +10,10 @@ import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.access.Gate;
-import io.quorate.server.catalog.OpenNamespaces;
-import io.quorate.server.lifecycle.Container;
-import io.quorate.server.lifecycle.NodeWide;
+import io.quorate.server.observe.NodeView;
 import io.quorate.server.placement.Overviews;
+import io.quorate.server.replica.KvReplica;
+import io.quorate.server.replica.OpenNamespaces;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
  * {@code /namespaces/NAME/} the pages of each, also to its own users.
  */
 @Singleton
-@NodeWide
 final class NamespacePages {
 
     private static final Pattern PATH = Pattern.compile("/namespaces/([^/]+)(/[\\w./-]*)?");
@@ -40,16 +39,12 @@ final class NamespacePages {
      * @param overviews empty on a standalone node
      */
     NamespacePages(
-            NodeId self,
-            Optional<Overviews> overviews,
-            OpenNamespaces open,
-            Gate gate,
-            NodeView view) {
+            NodeId self, Optional<Overviews> overviews, OpenNamespaces open, KvReplica ofDefault) {
         this.self = self;
         this.overviews = overviews;
         this.open = open;
-        this.gate = gate;
-        this.view = view;
+        this.gate = ofDefault.gate();
+        this.view = ofDefault.pages().view();
     }
 
     /** Nothing unless the viewer is an operator. */
@@ -108,9 +103,9 @@ final class NamespacePages {
 
     /** A stranger gets the same answer whether or not the namespace exists. */
     private Reply answer(String name, Request request) {
-        Optional<Container> replica = open.get(name);
-        if (replica.isPresent() && rightsAt(replica.get().part(Gate.class), request).isKnown()) {
-            return replica.get().part(ServerPages.class).answer(request);
+        Optional<KvReplica> replica = open.get(name);
+        if (replica.isPresent() && rightsAt(replica.get().gate(), request).isKnown()) {
+            return replica.get().pages().own().answer(request);
         }
         if (!isOperator(request)) {
             return Reply.text(

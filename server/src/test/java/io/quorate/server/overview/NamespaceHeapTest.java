@@ -1,4 +1,4 @@
-package io.quorate.server.observe;
+package io.quorate.server.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,10 @@
-package io.quorate.server.observe;
+package io.quorate.server.overview;
 
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.kv.protocol.meter.MetricsText;
 import io.quorate.kv.protocol.meter.RequestOutcome;
-import io.quorate.server.catalog.OpenNamespaces;
 import io.quorate.server.meter.Meters;
-import io.quorate.server.status.OwnHealth;
+import io.quorate.server.replica.OpenNamespaces;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
@@ -73,14 +72,12 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
         open.all()
                 .forEach(
                         (name, replica) ->
-                                text.value(
-                                        Map.of("name", name),
-                                        flag(replica.part(OwnHealth.class).needsPerson())));
+                                text.value(Map.of("name", name), flag(replica.needsPerson())));
         text.family(
                 "quorate_namespace_requests_total",
                 "counter",
                 "The requests that this node's replica has served, by outcome.");
-        open.all().forEach((name, replica) -> addRequests(text, name, replica.part(Meters.class)));
+        open.all().forEach((name, replica) -> addRequests(text, name, replica.meters()));
     }
 
     private static void addRequests(MetricsText text, String name, Meters meters) {

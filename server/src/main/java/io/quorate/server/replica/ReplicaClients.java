@@ -1,0 +1,129 @@
+package io.quorate.server.replica;
+
+import io.quorate.api.ReadMode;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.access.CallAudit;
+import io.quorate.server.access.Gate;
+import io.quorate.server.admin.AdminService;
+import io.quorate.server.admin.Backups;
+import io.quorate.server.admin.JoinPoints;
+import io.quorate.server.admin.StateSender;
+import io.quorate.server.audit.NodeAudit;
+import io.quorate.server.frontend.CallPaths;
+import io.quorate.server.frontend.FrontEndOpener;
+import io.quorate.server.frontend.FrontEnds;
+import io.quorate.server.frontend.NativeMetering;
+import io.quorate.server.frontend.NodeCalls;
+import io.quorate.server.group.Consensus;
+import io.quorate.server.group.KvGroup;
+import io.quorate.server.lifecycle.Services;
+import io.quorate.server.program.NewcomerCheck;
+import io.quorate.server.users.NodeAccess;
+import io.quorate.server.users.StoredUsers;
+import java.util.Optional;
+
+/**
+ * The parts of a {@link KvReplica} that admit clients and operators, and that answer their calls.
+ */
+final class ReplicaClients {
+    final StoredUsers users;
+    final Gate gate;
+    final Optional<AdminService> admin;
+    private final ReplicaHome home;
+    private final KvGroup group;
+    private final ReplicaStatusParts status;
+    private final Backups backups;
+    private final CallPaths paths;
+
+    ReplicaClients(
+            StoredState state, Consensus consensus, KvGroup group, ReplicaStatusParts status) {
+        this.home = state.home;
+        this.group = group;
+        this.status = status;
+        Services services = home.services();
+        // A service of its own, since watches must end before the front ends stop.
+        services.add(group.watches());
+        this.users =
+                services.add(new StoredUsers(group, state.versions, status.report, home.users()));
+        this.gate = newGate(state.versions);
+        StateSender sender =
+                services.add(
+                        new StateSender(
+                                group.database(),
+                                consensus
+                                        .switchable()
+                                        .map(
+                                                engine ->
+                                                        new JoinPoints(
+                                                                engine, home.node().engines()))));
+        this.backups = new Backups(home.config(), group.engine(), state.versions, group, sender);
+        NewcomerCheck newcomers =
+                new NewcomerCheck(
+                        state.versions,
+                        group.memberPrograms(),
+                        group.node().peers(),
+                        home.node().connections());
+        this.admin =
+                consensus.group().map(members -> new AdminService(members, backups, newcomers));
+        this.paths =
+                new CallPaths(
+                        group,
+                        new NodeCalls(
+                                status.all,
+                                status.report,
+                                status.history,
+                                group.clientDatabase(),
+                                state.digests,
+                                sender,
+                                status.top),
+                        status.dryRuns);
+    }
+
+    private Gate newGate(VersionedStore store) {
+        NodeResources node = home.node();
+        NodeAudit audit =
+                home.services()
+                        .add(
+                                new NodeAudit(
+                                        home.config(),
+                                        store,
+                                        home.scheduler(),
+                                        node.audit(),
+                                        home.users().namespace()));
+        NodeAccess access =
+                home.services()
+                        .add(
+                                new NodeAccess(
+                                        node.credentials(),
+                                        users,
+                                        audit,
+                                        home.users(),
+                                        node.userThreads()));
+        return new Gate(
+                new Gate.UserSources(access.callers(), users, access, access.forPages()),
+                home.config().admin(),
+                new CallAudit(
+                        audit,
+                        (query, version) ->
+                                group.database()
+                                        .snapshotRange(query, version, ReadMode.LINEARIZABLE)),
+                id -> node.history().map(own -> own.isOther(id)).orElse(true));
+    }
+
+    void serveThrough(FrontEndOpener opener) {
+        home.services()
+                .add(
+                        new FrontEnds(
+                                gate,
+                                home.node().credentials(),
+                                home.budget(),
+                                paths,
+                                admin,
+                                backups,
+                                status.ports,
+                                status.health,
+                                group,
+                                new NativeMetering(status.meters, gate),
+                                opener));
+    }
+}
