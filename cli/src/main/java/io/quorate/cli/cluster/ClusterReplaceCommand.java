@@ -2,6 +2,7 @@ package io.quorate.cli.cluster;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.cli.command.Confirmation;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.namespace.FurtherNamespaces;
@@ -9,6 +10,7 @@ import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Option;
             "The node becomes a learner, fetches a snapshot from the leader when it starts, and"
                     + " votes again once it has caught up. Files that it still has are set aside"
                     + " in its folder. It then gets its namespaces back from their other replicas.",
+            "A node that runs, and has lost only the files of its further namespaces, gives up only those. The command asks first if a namespace cannot do without them.",
             "In a cluster of 'quorate up', this command starts the node. Elsewhere it waits for"
                     + " you or your supervisor to start it. If it is interrupted, repeat it."
         },
@@ -48,6 +51,12 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                             + " ${DEFAULT-VALUE} s).")
     private double seconds = 600;
 
+    @Option(
+            names = "--yes",
+            description =
+                    "Gives up replicas that their namespaces cannot do without, and does not ask.")
+    private boolean yes;
+
     @Override
     Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion)
             throws IOException, InterruptedException {
@@ -65,6 +74,16 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                         .filter(nodes -> nodes.members().table(node).isPresent());
         boolean staysLearner = learner || (!votes && managed.filter(isLearner(node)).isPresent());
         boolean isLost = !CatchUp.answers(admin, node);
+        boolean hasLostLog = !isLost && FurtherNamespaces.hasLostLog(admin, node);
+        FurtherNamespaces namespaces = new FurtherNamespaces(endpoints(), err());
+        if (isLost || hasLostLog) {
+            requireConsent(admin, node);
+        }
+        if (hasLostLog) {
+            admin.namespaces().replaceLog(node);
+            namespaces.awaitRebuilt(node, timeout);
+            return new Result("has replaced its replicas of namespaces", admin.members());
+        }
         if (isLost) {
             demoteAndRestart(admin, node, ifVersion, managed);
         } else if (votes || staysLearner) {
@@ -85,8 +104,18 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                         : new Result(
                                 done + ", and is a voter",
                                 admin.promote(node, OptionalLong.empty()));
-        new FurtherNamespaces(endpoints(), err()).awaitRebuilt(node, timeout);
+        namespaces.awaitRebuilt(node, timeout);
         return result;
+    }
+
+    private void requireConsent(KvAdmin admin, NodeId node) throws IOException {
+        List<String> names = FurtherNamespaces.dependingOn(admin, node);
+        if (!names.isEmpty() && !yes) {
+            err().printf(
+                            "Node %s has the only copy of these namespaces, or one that their majority needs: %s.%nReplacing it sets those files aside. If they can be put back, do that instead; 'quorate cluster salvage --namespace' saves what they hold.%n",
+                            node, String.join(", ", names));
+            Confirmation.require(err());
+        }
     }
 
     private static Predicate<ManagedNodes> isLearner(NodeId node) {

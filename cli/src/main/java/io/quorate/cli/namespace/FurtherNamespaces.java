@@ -3,9 +3,11 @@ package io.quorate.cli.namespace;
 import io.quorate.admin.v1.ListNamespacesRequest;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.Warning;
+import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientException;
 import java.io.PrintWriter;
@@ -15,20 +17,77 @@ import java.util.stream.Stream;
 
 /** What commands about the whole cluster tell of its further namespaces. */
 public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
-    /** None also if the cluster cannot have any, or does not say. */
-    public List<String> names() {
+    /** Empty also if the cluster cannot have any namespaces, or does not say. */
+    private NamespaceOverview overview() {
         try (KvAdmin admin = KvAdmin.create(endpoints.configForPart(1))) {
-            return admin
-                    .namespaces()
-                    .list(ListNamespacesRequest.newBuilder().setMayBeOutdated(true).build())
-                    .getNamespacesList()
-                    .stream()
-                    .map(each -> each.getEntry().getName())
-                    .sorted()
-                    .toList();
+            return overview(admin);
         } catch (KvClientException e) {
-            return List.of();
+            return NamespaceOverview.getDefaultInstance();
         }
+    }
+
+    /** Empty if the cluster cannot have any namespaces. */
+    private static NamespaceOverview overview(KvAdmin admin) {
+        try {
+            return admin.namespaces()
+                    .list(ListNamespacesRequest.newBuilder().setMayBeOutdated(true).build());
+        } catch (KvClientException e) {
+            if (e.code().equals(KvErrorCode.UNIMPLEMENTED)) {
+                return NamespaceOverview.getDefaultInstance();
+            }
+            throw e;
+        }
+    }
+
+    /** None also if the cluster does not say. */
+    public List<String> names() {
+        return overview().getNamespacesList().stream()
+                .map(each -> each.getEntry().getName())
+                .sorted()
+                .toList();
+    }
+
+    /** Whether a node that runs reports the log of its namespaces as lost. */
+    public static boolean hasLostLog(KvAdmin admin, NodeId node) {
+        return hasLostLog(overview(admin), node);
+    }
+
+    private static boolean hasLostLog(NamespaceOverview overview, NodeId node) {
+        return overview.getNodesList().stream()
+                .anyMatch(
+                        each ->
+                                each.getNode() == node.value()
+                                        && each.getUp()
+                                        && each.getRoom().getLog().getLost());
+    }
+
+    /** The namespaces that a node could not get back from a majority of their other replicas. */
+    public static List<String> dependingOn(KvAdmin admin, NodeId node) {
+        return overview(admin).getNamespacesList().stream()
+                .filter(each -> dependsOn(each, node))
+                .map(each -> each.getEntry().getName())
+                .toList();
+    }
+
+    private static boolean dependsOn(NamespaceStatus namespace, NodeId node) {
+        List<ReplicaStatus> voters =
+                namespace.getReplicasList().stream()
+                        .filter(
+                                each ->
+                                        each.getState().getVotes()
+                                                || each.getCourse() != ReplicaStatus.Course.JOINING)
+                        .toList();
+        long others =
+                voters.stream()
+                        .filter(
+                                each ->
+                                        each.getNode() != node.value()
+                                                && each.getUp()
+                                                && each.getState().getVotes())
+                        .count();
+        return namespace.getEntry().getReady()
+                && voters.stream().anyMatch(each -> each.getNode() == node.value())
+                && 2 * others <= voters.size();
     }
 
     /**
@@ -45,10 +104,16 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
                     client.await(
                             timeout,
                             overview ->
-                                    lacking(overview, node)
-                                            .filter(each -> each.getEntry().getNodesCount() > 1)
-                                            .map(NamespaceText::progress)
-                                            .toList(),
+                                    hasLostLog(overview, node)
+                                            ? List.of(
+                                                    "node " + node + " has yet to begin a new log")
+                                            : lacking(overview, node)
+                                                    .filter(
+                                                            each ->
+                                                                    each.getEntry().getNodesCount()
+                                                                            > 1)
+                                                    .map(NamespaceText::progress)
+                                                    .toList(),
                             "the node is replaced, and goes on trying; 'quorate namespace list' shows how far it is");
             lacking(rebuilt, node)
                     .forEach(

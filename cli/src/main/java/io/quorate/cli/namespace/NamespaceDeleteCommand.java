@@ -7,6 +7,7 @@ import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Confirmation;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.Warning;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description = {
             "Deletes a namespace for good, with all its keys and users.",
-            "A node that is down deletes its replica when it returns."
+            "A majority of its replicas must confirm that. A node that is down deletes its replica when it returns."
         },
         footer = {
             "  quorate namespace delete shop",
@@ -35,6 +36,12 @@ final class NamespaceDeleteCommand extends NamespaceCommand {
     @Option(names = "--yes", description = "Deletes it without asking.")
     private boolean yes;
 
+    @Option(
+            names = "--force",
+            description =
+                    "Deletes it even if its replicas cannot confirm that. Those that run out of reach may go on acknowledging writes and granting locks, which are lost. They keep their files.")
+    private boolean force;
+
     @Mixin private WaitOptions wait = new WaitOptions(120);
 
     @Override
@@ -43,6 +50,13 @@ final class NamespaceDeleteCommand extends NamespaceCommand {
         try (NamespaceClient client = connect()) {
             NamespaceStatus namespace = NamespaceClient.find(client.overview(), name);
             Namespace entry = namespace.getEntry();
+            if (force) {
+                Warning.print(
+                        err(),
+                        "replicas of "
+                                + name
+                                + " that run out of reach may go on acknowledging writes and granting locks, which are lost");
+            }
             if (!yes) {
                 err().printf(
                                 "This deletes namespace %s for good: its users, and %s of keys and values on %s.%n",
@@ -51,7 +65,11 @@ final class NamespaceDeleteCommand extends NamespaceCommand {
                                 NamespaceText.nodes(entry.getNodesList()));
                 Confirmation.require(err());
             }
-            client.calls().delete(entry);
+            if (force) {
+                client.calls().forceDelete(entry);
+            } else {
+                client.calls().delete(entry);
+            }
             if (timeout.isPresent()) {
                 client.await(
                         timeout.get(),

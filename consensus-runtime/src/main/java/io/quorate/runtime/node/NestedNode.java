@@ -26,7 +26,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 
 /**
  * A node with many groups that runs beside a single replica, on that replica's transport and with a
@@ -43,6 +42,34 @@ public final class NestedNode implements AutoCloseable {
 
     private final GroupNode node;
     private final SharedParts parts;
+
+    /** The nodes that were last given to {@link #setWitnesses}. Guarded by this. */
+    private List<Member> witnesses = List.of();
+
+    /**
+     * Which log a node has, and how far it has got.
+     *
+     * @param writes decreases only if data is lost
+     */
+    public record LogMark(UUID incarnation, long writes) {
+        static LogMark of(SharedStorage log) {
+            return new LogMark(log.storage().incarnation(), log.batches());
+        }
+    }
+
+    /**
+     * Decides whether a node may start on a log, before its boot is recorded there. Either method
+     * refuses by throwing.
+     */
+    public interface LogCheck {
+        void accept(LogMark found);
+
+        /**
+         * Is called if the log is new. Returns a positive number that is higher than that of any
+         * earlier log of this node, so that peers accept the new one in its place.
+         */
+        long number();
+    }
 
     /** The members of a group, as its leader has confirmed them with a decided no-op. */
     public static final class Confirmed {
@@ -111,32 +138,29 @@ public final class NestedNode implements AutoCloseable {
         return Member.voter(id, "node-" + id);
     }
 
-    /**
-     * Starts a node on real files and threads, after any repair.
-     *
-     * @param logNumber is called if the log is new. It returns a positive number that is higher
-     *     than that of any earlier log of this node, so that peers accept the new one in its place
-     */
-    public static NestedNode start(ReplicaRuntime.NodePlan plan, LongSupplier logNumber) {
-        return new NestedNode(new NodeStart(plan, storage -> number(storage, logNumber)).start());
+    /** Starts a node on real files and threads, after any repair. */
+    public static NestedNode start(ReplicaRuntime.NodePlan plan, LogCheck check) {
+        return new NestedNode(new NodeStart(plan, storage -> admit(storage, check)).start());
     }
 
-    /** As {@link #start(ReplicaRuntime.NodePlan, LongSupplier)}, on the given parts. */
+    /** As {@link #start(ReplicaRuntime.NodePlan, LogCheck)}, on the given parts. */
     public static NestedNode start(
             ReplicaRuntime.NodePlan plan,
             NodeEnvironment environment,
             SharedStorage storage,
-            LongSupplier logNumber) {
-        number(storage.storage(), logNumber);
+            LogCheck check) {
+        admit(storage, check);
         Transport transport =
                 plan.transports()
                         .apply(BootTokens.of(storage.storage().opening()), SharedStorage.OWNER);
         return new NestedNode(GroupNode.start(plan, environment, storage, transport));
     }
 
-    private static void number(Storage storage, LongSupplier logNumber) {
+    private static void admit(SharedStorage log, LogCheck check) {
+        check.accept(LogMark.of(log));
+        Storage storage = log.storage();
         if (storage.note(ReservedGroups.HOSTED_BOOTS).isEmpty()) {
-            Incarnations.replaceAt(logNumber.getAsLong(), storage, ReservedGroups.HOSTED_BOOTS);
+            Incarnations.replaceAt(check.number(), storage, ReservedGroups.HOSTED_BOOTS);
         }
     }
 
@@ -152,6 +176,25 @@ public final class NestedNode implements AutoCloseable {
     /** Whether a node is this one, or a peer in contact with it. */
     public boolean isUp(NodeId other) {
         return parts.peers().isAlive(other);
+    }
+
+    public LogMark logMark() {
+        return LogMark.of(parts.storage());
+    }
+
+    /**
+     * Keeps these nodes told of this node's boot and writes, whether or not they share a group with
+     * it. So they would notice an older copy of its log.
+     */
+    public synchronized void setWitnesses(List<NodeId> nodes) {
+        List<Member> next = voters(nodes);
+        parts.peers().replaceMembers(witnesses, next);
+        witnesses = next;
+    }
+
+    /** Whether a peer has acknowledged this boot. */
+    public boolean isAcknowledged() {
+        return parts.peers().all().stream().anyMatch(PeerNode::knowsThisBoot);
     }
 
     public boolean stores(int group) {

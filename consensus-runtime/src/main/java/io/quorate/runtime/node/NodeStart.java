@@ -4,7 +4,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Providers;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.runtime.history.HistoryStore;
@@ -38,7 +37,7 @@ public final class NodeStart {
     private final StorageContext context;
     private final NodeEnvironment environment;
     private final LogFormats formats;
-    private final Consumer<Storage> onOpened;
+    private final Consumer<SharedStorage> onOpened;
 
     public NodeStart(ReplicaRuntime.NodePlan plan) {
         this(plan, storage -> {});
@@ -47,7 +46,7 @@ public final class NodeStart {
     /**
      * @param onOpened receives the storage before the node uses it
      */
-    NodeStart(ReplicaRuntime.NodePlan plan, Consumer<Storage> onOpened) {
+    NodeStart(ReplicaRuntime.NodePlan plan, Consumer<SharedStorage> onOpened) {
         this.plan = plan;
         this.onOpened = onOpened;
         this.context =
@@ -82,11 +81,12 @@ public final class NodeStart {
         RepairableStorage files = RepairableStorage.open(context, formats, this::logRepaired);
         @Nullable Transport transport = null;
         try {
-            onOpened.accept(files.storage());
+            SharedStorage storage = new SharedStorage(files);
+            onOpened.accept(storage);
             transport =
                     plan.transports()
                             .apply(BootTokens.of(files.storage().opening()), SharedStorage.OWNER);
-            return GroupNode.start(plan, environment, new SharedStorage(files), transport);
+            return GroupNode.start(plan, environment, storage, transport);
         } catch (RuntimeException | Error e) {
             if (transport != null) {
                 transport.close();

@@ -21,7 +21,9 @@ public record Assignment(int group, Phase phase, Optional<NodeId> founder, List<
         MOVING,
         /** The group has confirmed that the planned nodes are its voters, and its only members. */
         SETTLED,
-        /** An operator has ended the group, for good. */
+        /** An operator has asked the group to end. */
+        ENDING,
+        /** The group has ended, or an operator has given it up. */
         DELETED
     }
 

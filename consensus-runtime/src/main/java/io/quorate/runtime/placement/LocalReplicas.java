@@ -17,7 +17,9 @@ public interface LocalReplicas {
         REMAINS,
         /** A replica that does not run. */
         CLOSED,
-        OPEN
+        OPEN,
+        /** The last replica of a group that has ended. It never runs again. */
+        ENDED
     }
 
     Holding holding(int group);
@@ -33,6 +35,9 @@ public interface LocalReplicas {
 
     CompletionStage<?> open(int group);
 
-    /** Closes the replica, and deletes its log and then its state. */
+    /** Closes the replica, and durably makes it {@link Holding#ENDED}. */
+    CompletionStage<?> end(int group);
+
+    /** Closes the replica, and deletes its log and then its state, or puts them out of use. */
     CompletionStage<?> delete(int group);
 }

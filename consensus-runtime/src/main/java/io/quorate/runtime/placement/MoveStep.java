@@ -23,6 +23,9 @@ import java.util.concurrent.CompletionStage;
  * member, no other node has ever joined, or an operator has deleted the group. That stays true,
  * since only the node itself asks to become a voter, and each change names the version of the
  * members that it replaces.
+ *
+ * <p>A group ends by making its leader its only member, which then stops for good. So no quorum is
+ * left when the plan says that it is deleted, whichever replicas were out of reach.
  */
 final class MoveStep {
 
@@ -86,6 +89,7 @@ final class MoveStep {
     private CompletionStage<Result> follow(Assignment wanted, Holding before) {
         return switch (wanted.phase()) {
             case DELETED -> changed(replicas.delete(group));
+            case ENDING -> end(wanted);
             case FOUNDING ->
                     wanted.founder().equals(Optional.of(self))
                             ? found(wanted, before)
@@ -111,9 +115,27 @@ final class MoveStep {
             case NOTHING -> changed(replicas.found(group));
             case REMAINS ->
                     replicas.delete(group).thenCompose(deleted -> changed(replicas.found(group)));
-            case CLOSED -> unchanged();
+            case CLOSED, ENDED -> unchanged();
             case OPEN -> changed(plan.advance(wanted, Phase.MOVING));
         };
+    }
+
+    private CompletionStage<Result> end(Assignment wanted) {
+        if (replicas.holding(group) == Holding.ENDED) {
+            return changed(plan.advance(wanted, Phase.DELETED));
+        }
+        if (replicas.status(group).filter(EngineStatus::leading).isEmpty()) {
+            return unchanged();
+        }
+        return node.confirmMembers(group, List.of(self))
+                .thenCompose(confirmed -> changed(shrinkOrStop(confirmed)));
+    }
+
+    private CompletionStage<?> shrinkOrStop(Confirmed confirmed) {
+        List<Member> alone = List.of(NestedNode.voter(self));
+        return confirmed.members().members().equals(alone)
+                ? replicas.end(group)
+                : node.changeMembers(confirmed, alone);
     }
 
     private CompletionStage<Result> next(Assignment wanted, Confirmed confirmed) {

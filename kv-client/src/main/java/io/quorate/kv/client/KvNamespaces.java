@@ -10,6 +10,7 @@ import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.PlanMovesRequest;
 import io.quorate.admin.v1.UpdateNamespaceRequest;
 import io.quorate.admin.v1.UploadBackupRequest;
+import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.protocol.KvMethod;
@@ -58,13 +59,38 @@ public final class KvNamespaces {
         return change(KvMethod.UPDATE_NAMESPACE, request);
     }
 
-    /** Deletes a namespace, with all its data and users. */
+    /**
+     * Deletes a namespace, with all its data and users. It is refused while replicas that could
+     * still serve it are out of reach.
+     */
     public void delete(Namespace namespace) {
+        delete(namespace, false);
+    }
+
+    /**
+     * As {@link #delete(Namespace)}, even if replicas are out of reach. Those that run may go on
+     * acknowledging writes, which are lost. They keep their files.
+     */
+    public void forceDelete(Namespace namespace) {
+        delete(namespace, true);
+    }
+
+    /**
+     * Lets a running node give up the log of its namespaces, and get each replica from the others.
+     * Does nothing unless the node reports that log as lost. Its files are set aside, also the only
+     * replica of a namespace.
+     */
+    public void replaceLog(NodeId node) {
+        startMoves(MovePlan.newBuilder().addReplaced(node.value()).build());
+    }
+
+    private void delete(Namespace namespace, boolean force) {
         change(
                 KvMethod.DELETE_NAMESPACE,
                 DeleteNamespaceRequest.newBuilder()
                         .setName(namespace.getName())
                         .setId(namespace.getId())
+                        .setForce(force)
                         .build());
     }
 

@@ -6,6 +6,7 @@ import io.quorate.kv.KvContents;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvSnapshotFormat;
+import io.quorate.kv.KvStore;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.Programs;
 import java.io.IOException;
@@ -49,6 +50,13 @@ public final class RestoredState {
     }
 
     /**
+     * Writes a suspended state without data, for a group that takes the place of an earlier one.
+     */
+    public static void writeEmpty(long position, OutputStream out) throws IOException {
+        KvSnapshotFormat.write(new Empty(position), out);
+    }
+
+    /**
      * The command that resumes a suspended state. It changes nothing in any other.
      *
      * @param nowMillis the Unix time by the nodes' clocks. The group's time would not do: it never
@@ -66,6 +74,15 @@ public final class RestoredState {
                         && run.arguments().get(0).size() == Long.BYTES
                 ? OptionalLong.of(Layout.number(run.arguments().get(0), 0))
                 : OptionalLong.empty();
+    }
+
+    private record Empty(long position) implements KvContents {
+        @Override
+        public void forEach(Visitor visitor) throws IOException {
+            Suspender suspender = new Suspender(position, visitor);
+            suspender.columnFamily(KvStore.DEFAULT_COLUMN_FAMILY);
+            suspender.addMissingMeta();
+        }
     }
 
     private record Contents(long position, InputStream backup) implements KvContents {

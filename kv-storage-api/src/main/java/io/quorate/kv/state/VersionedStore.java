@@ -127,6 +127,13 @@ public final class VersionedStore {
         return writer.numbering().isSuspended();
     }
 
+    /** Whether a version was written by a cluster from whose backup this state was restored. */
+    public boolean isFromBackup(long version) {
+        return isSuspended()
+                ? version <= version()
+                : version < writer.numbering().restoredVersion();
+    }
+
     /**
      * Applies commands in order. Their changes and the position of the last one are stored
      * atomically.

@@ -29,7 +29,7 @@ public final class AuditWriter {
     private final BlockingQueue<String> waiting = new LinkedBlockingQueue<>(WAITING_LINES_MAX);
     private final AtomicBoolean isWriteDue = new AtomicBoolean();
 
-    AuditWriter(NodeConfig config, Scheduler scheduler) {
+    public AuditWriter(NodeConfig config, Scheduler scheduler) {
         this.scheduler = scheduler;
         this.file = new AuditFile(AuditConfig.of(config));
     }

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
+import io.quorate.admin.v1.UnconfirmedDeletion;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.state.VersionedStore;
@@ -11,6 +12,8 @@ import io.quorate.server.group.KvGroup;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.Features;
+import io.quorate.server.peer.NodeInfoPart;
+import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.record.RecordCalls;
 import io.quorate.server.record.RecordFeed;
 import io.quorate.server.record.StoredRecord;
@@ -21,6 +24,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -34,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 @Singleton
 @Replicated
-public final class Catalog implements NodeService {
+public final class Catalog implements NodeService, NodeInfoPart {
 
     private static final Logger LOG = LoggerFactory.getLogger(Catalog.class);
 
@@ -48,11 +52,21 @@ public final class Catalog implements NodeService {
     private final RecordCalls calls;
     private final CatalogEdits edits;
     private final Scheduler scheduler;
+    private final VersionedStore store;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Copy copy = new Copy(NamespaceCatalog.getDefaultInstance());
 
     /** The newest catalog that was applied, read or written since the start. Guarded by this. */
     private NamespaceCatalog seen = NamespaceCatalog.getDefaultInstance();
+
+    /**
+     * The deletions that peers have reported, which count before this node has applied them.
+     * Guarded by this.
+     */
+    private final Map<Integer, UnconfirmedDeletion> reported = new TreeMap<>();
+
+    private volatile boolean isConfirmed;
+    private volatile boolean hasPeerReported;
 
     @Inject
     Catalog(KvGroup group, VersionedStore store, EngineReport report) {
@@ -67,6 +81,8 @@ public final class Catalog implements NodeService {
         this.calls = new RecordCalls(Features.CATALOG_PROGRAM, group, whyNobodyLeads);
         this.edits = new CatalogEdits(this::read, this::write);
         this.scheduler = group.node().scheduler();
+        this.store = store;
+        group.node().peers().onReport((peer, info) -> onReport(info));
     }
 
     @Override
@@ -87,6 +103,31 @@ public final class Catalog implements NodeService {
     /** A namespace in this node's copy. */
     public Optional<Namespace> known(String name) {
         return Optional.ofNullable(copy.byName().get(name));
+    }
+
+    /** Whether a linearizable read has succeeded since the start. */
+    public boolean isConfirmed() {
+        return isConfirmed;
+    }
+
+    /**
+     * Whether this node has asked another for the deletions that it has missed while it was down.
+     */
+    public boolean hasAsked() {
+        return isConfirmed || hasPeerReported;
+    }
+
+    @Override
+    public void addTo(NodeInfo.Builder info) {
+        info.putAllUnconfirmedDeletions(known().getUnconfirmedMap());
+    }
+
+    private synchronized void onReport(NodeInfo info) {
+        if (!reported.keySet().containsAll(info.getUnconfirmedDeletionsMap().keySet())) {
+            reported.putAll(info.getUnconfirmedDeletionsMap());
+            publish(known());
+        }
+        hasPeerReported = true;
     }
 
     /**
@@ -139,11 +180,20 @@ public final class Catalog implements NodeService {
         }
     }
 
-    private static NamespaceCatalog decode(StoredRecord record) {
+    private NamespaceCatalog decode(StoredRecord record) {
         try {
-            return NamespaceCatalog.parseFrom(record.body()).toBuilder()
-                    .setRevision(record.revision())
-                    .build();
+            NamespaceCatalog.Builder catalog =
+                    NamespaceCatalog.parseFrom(record.body()).toBuilder()
+                            .setRevision(record.revision());
+            if (store.isFromBackup(record.revision())) {
+                // The next change stores it.
+                catalog.setRestoredGroups(
+                        catalog.getNamespacesList().stream()
+                                .mapToInt(Namespace::getGroup)
+                                .max()
+                                .orElse(0));
+            }
+            return catalog.build();
         } catch (InvalidProtocolBufferException e) {
             throw KvFailure.answer(
                     KvErrorCode.UNAVAILABLE,
@@ -173,11 +223,15 @@ public final class Catalog implements NodeService {
         if (!known().equals(seen)) {
             publish(seen);
         }
+        isConfirmed = true;
         return current;
     }
 
     private void publish(NamespaceCatalog catalog) {
-        copy = new Copy(catalog);
+        reported.putAll(catalog.getUnconfirmedMap());
+        NamespaceCatalog.Builder pruned = catalog.toBuilder().putAllUnconfirmed(reported);
+        reported.values().forEach(deletion -> Tombstones.delete(pruned, deletion.getId()));
+        copy = new Copy(pruned.build());
         listeners.forEach(listener -> scheduler.after(0, listener));
     }
 }

@@ -16,11 +16,12 @@ import java.util.stream.Stream;
 /** The catalog as the plan that each node's replicas follow. */
 public final class CatalogPlan implements Plan {
 
-    private record Assignments(long revision, List<Assignment> all) {}
+    private record Assignments(NamespaceCatalog catalog, List<Assignment> all) {}
 
     private final Catalog catalog;
     private final Supplier<Membership> cluster;
-    private volatile Assignments cached = new Assignments(0, List.of());
+    private volatile Assignments cached =
+            new Assignments(NamespaceCatalog.getDefaultInstance(), List.of());
 
     public CatalogPlan(Catalog catalog, Supplier<Membership> cluster) {
         this.catalog = catalog;
@@ -31,8 +32,8 @@ public final class CatalogPlan implements Plan {
     public List<Assignment> known() {
         NamespaceCatalog known = catalog.known();
         Assignments last = cached;
-        if (last.revision() != known.getRevision()) {
-            last = new Assignments(known.getRevision(), assignments(known).toList());
+        if (!last.catalog().equals(known)) {
+            last = new Assignments(known, assignments(known).toList());
             cached = last;
         }
         return last.all();
@@ -53,7 +54,7 @@ public final class CatalogPlan implements Plan {
                 };
         return new Assignment(
                 namespace.getGroup(),
-                phase,
+                namespace.getEnding() ? Assignment.Phase.ENDING : phase,
                 Optional.of(NodeId.of(namespace.getFounder())),
                 namespace.getNodesList().stream().map(NodeId::of).toList());
     }
@@ -76,30 +77,25 @@ public final class CatalogPlan implements Plan {
     @Override
     public CompletionStage<?> advance(Assignment seen, Assignment.Phase next) {
         return catalog.change(
-                current -> {
-                    for (Namespace.Builder namespace : current.getNamespacesBuilderList()) {
-                        if (namespace.getGroup() == seen.group()
-                                && assignmentOf(namespace.build()).equals(seen)) {
-                            namespace
-                                    .setPhase(Namespace.Phase.valueOf(next.name()))
-                                    .setReady(
-                                            namespace.getReady()
-                                                    || next == Assignment.Phase.SETTLED);
-                            if (next == Assignment.Phase.SETTLED) {
-                                namespace.clearJoining().clearLeaving();
-                            }
-                        }
-                    }
-                });
+                current ->
+                        current.getNamespacesBuilderList().stream()
+                                .filter(
+                                        each ->
+                                                each.getGroup() == seen.group()
+                                                        && assignmentOf(each.build()).equals(seen))
+                                .findFirst()
+                                .ifPresent(namespace -> enter(next, namespace, current)));
     }
 
-    /** Counts a new log of a node, and returns its number. */
-    public CompletionStage<Integer> numberLog(NodeId node) {
-        return catalog.change(
-                        current ->
-                                current.putLogs(
-                                        node.value(),
-                                        current.getLogsOrDefault(node.value(), 0) + 1))
-                .thenApply(stored -> stored.getLogsOrThrow(node.value()));
+    private static void enter(
+            Assignment.Phase next, Namespace.Builder namespace, NamespaceCatalog.Builder catalog) {
+        if (next == Assignment.Phase.DELETED) {
+            Tombstones.delete(catalog, namespace.getId());
+            return;
+        }
+        namespace.setPhase(Namespace.Phase.valueOf(next.name()));
+        if (next == Assignment.Phase.SETTLED) {
+            namespace.setReady(true).clearJoining().clearLeaving();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.server.catalog;
 
 import com.google.common.collect.Maps;
+import io.quorate.admin.v1.NamespaceLog;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.NodeId;
 import io.quorate.server.lifecycle.Replicated;
@@ -18,8 +19,9 @@ public final class ReplicaReports {
     private final NodeId self;
     private final PeerDirectory peers;
     private volatile Supplier<Map<Integer, ReplicaState>> own = Map::of;
+    private volatile NamespaceLog ownLog = NamespaceLog.getDefaultInstance();
 
-    ReplicaReports(NodeId self, PeerDirectory peers) {
+    public ReplicaReports(NodeId self, PeerDirectory peers) {
         this.self = self;
         this.peers = peers;
     }
@@ -27,6 +29,14 @@ public final class ReplicaReports {
     /** Sets the source for this node. It must not block. */
     public void setOwn(Supplier<Map<Integer, ReplicaState>> source) {
         own = source;
+    }
+
+    public void setOwnLog(NamespaceLog log) {
+        ownLog = log;
+    }
+
+    public NamespaceLog ownLog() {
+        return ownLog;
     }
 
     /** Whether a node is this one, or has reported within the last seconds. */

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 @Singleton
 @Replicated
-final class SavedCatalog implements NodeService {
+public final class SavedCatalog implements NodeService {
     static final String FILE = "catalog";
 
     private static final Logger LOG = LoggerFactory.getLogger(SavedCatalog.class);
@@ -39,8 +39,9 @@ final class SavedCatalog implements NodeService {
     private final Catalog catalog;
     private final RecurringTask saving;
     private final RecurringTask confirming;
+    private volatile NamespaceCatalog loaded = NamespaceCatalog.getDefaultInstance();
 
-    SavedCatalog(NodeConfig config, Catalog catalog, Scheduler scheduler) {
+    public SavedCatalog(NodeConfig config, Catalog catalog, Scheduler scheduler) {
         this.folder = config.dataDirectory();
         this.catalog = catalog;
         this.saving =
@@ -67,9 +68,15 @@ final class SavedCatalog implements NodeService {
         load(folder.resolve(FILE))
                 .ifPresent(
                         saved -> {
+                            loaded = saved;
                             catalog.assume(saved);
                             confirming.runWithin(0);
                         });
+    }
+
+    /** The copy that the node had before this start; an empty one if it had none. */
+    public NamespaceCatalog beforeStart() {
+        return loaded;
     }
 
     private long save() {

@@ -39,7 +39,7 @@ public final class NodeCredentials implements NodeService {
     private final Optional<Reloadable<KvToken>> token;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    NodeCredentials(NodeConfig config, Scheduler scheduler) {
+    public NodeCredentials(NodeConfig config, Scheduler scheduler) {
         this.config = config;
         this.scheduler = scheduler;
         this.users = config.clients().users().map(UsersFile::open);

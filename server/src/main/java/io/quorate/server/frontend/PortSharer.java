@@ -131,11 +131,12 @@ public final class PortSharer implements FrontEndOpener, NodeService {
     /**
      * A learner may be far behind. A voter that has missed its removal learns it from the catalog.
      */
-    static boolean isInService(Namespace entry, NodeId self, Membership members) {
+    public static boolean isInService(Namespace entry, NodeId self, Membership members) {
         boolean hasLeft =
                 entry.getPhase() == Namespace.Phase.SETTLED
                         && !entry.getNodesList().contains(self.value());
         return entry.getReady()
+                && !entry.getEnding()
                 && !hasLeft
                 && members.voters().contains(self)
                 && !isAloneByMistake(entry, members);

@@ -1,9 +1,9 @@
 package io.quorate.server.lifecycle;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.quorate.api.ConsensusError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,11 +24,11 @@ public final class StopSignal {
 
     /**
      * Sets the callback that runs after a failure, before {@link #stopped} completes. It also runs
-     * if the failure was raised earlier. The callback runs, and {@link #stopped} completes, on a
-     * new thread, because code that reacts by closing the node would deadlock on the thread of the
-     * failed component.
+     * if the failure was raised earlier. The callback runs, and {@link #stopped} completes, on an
+     * executor that may block, because code that reacts by closing the node would deadlock on the
+     * thread of the failed component.
      */
-    public void handle(Runnable stopServing) {
+    public void handle(Runnable stopServing, Executor executor) {
         failure.thenAcceptAsync(
                 cause -> {
                     try {
@@ -39,13 +39,7 @@ public final class StopSignal {
                         stopped.complete(cause);
                     }
                 },
-                task ->
-                        new ThreadFactoryBuilder()
-                                .setDaemon(true)
-                                .setNameFormat("stop")
-                                .build()
-                                .newThread(task)
-                                .start());
+                executor);
     }
 
     /** Completes with the failure once the node no longer serves clients. */

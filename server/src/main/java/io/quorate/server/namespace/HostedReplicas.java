@@ -6,11 +6,14 @@ import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.kv.state.RestoredState;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.placement.LocalReplicas;
 import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.Tombstones;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.repair.DamagedStore;
 import io.quorate.server.replica.OpenNamespaces;
@@ -57,6 +60,15 @@ final class HostedReplicas implements LocalReplicas {
 
     private final NavigableMap<Integer, OpenReplica> running = new ConcurrentSkipListMap<>();
 
+    /** The groups whose folder {@link ReplicaFolder#hasEnded}. */
+    private final Set<Integer> ended = ConcurrentHashMap.newKeySet();
+
+    /**
+     * The deleted groups whose folder is {@link ReplicaFolder#kept}. Their records stay in the log
+     * for as long.
+     */
+    private final Set<Integer> kept = ConcurrentHashMap.newKeySet();
+
     /** The group whose store was scrubbed last. */
     private volatile int scrubbed;
 
@@ -70,13 +82,13 @@ final class HostedReplicas implements LocalReplicas {
         this.tasks = new ReplicaTasks(opener.scheduler()::blocking);
         this.failures = new ReplicaFailures(node, config, opener.scheduler()::nanoTime);
         this.uploads = new UploadedBackups(node, config);
+        kept.addAll(ReplicaFolder.groups(config, ReplicaFolder.KEPT_SUFFIX));
         for (int group : ReplicaFolder.groups(config)) {
-            folders.put(
-                    group,
-                    ReplicaFolder.of(config, group)
-                            .owner()
-                            .map(ReplicaFolder.Owner::id)
-                            .orElse(UNKNOWN));
+            ReplicaFolder folder = ReplicaFolder.of(config, group);
+            folders.put(group, folder.owner().map(ReplicaFolder.Owner::id).orElse(UNKNOWN));
+            if (folder.hasEnded()) {
+                ended.add(group);
+            }
         }
     }
 
@@ -85,8 +97,14 @@ final class HostedReplicas implements LocalReplicas {
         if (running.containsKey(group)) {
             return Holding.OPEN;
         }
+        if (kept.contains(group)) {
+            return Holding.NOTHING;
+        }
+        if (ended.contains(group)) {
+            return Holding.ENDED;
+        }
         if (node.stores(group)) {
-            return uploads.has(group) || failures.isBeyondRepair(group)
+            return isHalfFounded(group) || failures.isBeyondRepair(group)
                     ? Holding.REMAINS
                     : Holding.CLOSED;
         }
@@ -94,6 +112,15 @@ final class HostedReplicas implements LocalReplicas {
                         || (uploads.has(group) && catalog.known().containsDeleted(group))
                 ? Holding.REMAINS
                 : Holding.NOTHING;
+    }
+
+    /** A founder creates the folder last, once the group has its first state. */
+    private boolean isHalfFounded(int group) {
+        return uploads.has(group)
+                || (!folders.containsKey(group)
+                        && listed(group)
+                                .filter(entry -> entry.getPhase() == Namespace.Phase.FOUNDING)
+                                .isPresent());
     }
 
     @Override
@@ -116,7 +143,7 @@ final class HostedReplicas implements LocalReplicas {
 
     /** The groups of which this node has anything. */
     Set<Integer> groups() {
-        return Sets.union(folders.keySet(), node.groups());
+        return Sets.difference(Sets.union(folders.keySet(), node.groups()), kept);
     }
 
     @Override
@@ -129,10 +156,21 @@ final class HostedReplicas implements LocalReplicas {
                     if (namespace.hasRestore()) {
                         uploads.found(namespace, tasks::requireOpen);
                     } else {
-                        node.found(group, namespace.getEngine(), namespace.getSettingsMap());
+                        foundEmpty(namespace);
                     }
                     createFolder(namespace);
                 });
+    }
+
+    /**
+     * Sessions, leases and watches are numbered by versions. So a successor continues above all
+     * earlier ones, as after a restore.
+     */
+    private void foundEmpty(Namespace namespace) {
+        node.found(namespace.getGroup(), namespace.getEngine(), namespace.getSettingsMap());
+        if (Tombstones.mayHaveHadClients(catalog.known(), namespace.getName())) {
+            node.beginWith(namespace.getGroup(), 1, out -> RestoredState.writeEmpty(1, out));
+        }
     }
 
     @Override
@@ -181,7 +219,7 @@ final class HostedReplicas implements LocalReplicas {
         LOG.info("node {} runs a replica of namespace {}", config.self(), namespace.getName());
         started.replica()
                 .shutdown()
-                .onFailure()
+                .onFailure(opener.scheduler()::blocking)
                 .thenAccept(why -> tasks.run(group, () -> stopFor(started, why)));
         if (new DamagedStore(folder).delete()) {
             LOG.warn(
@@ -239,6 +277,17 @@ final class HostedReplicas implements LocalReplicas {
     }
 
     @Override
+    public CompletionStage<?> end(int group) {
+        return tasks.run(
+                group,
+                () -> {
+                    stop(group);
+                    ReplicaFolder.of(config, group).markEnded();
+                    ended.add(group);
+                });
+    }
+
+    @Override
     public CompletionStage<?> delete(int group) {
         return tasks.run(
                 group,
@@ -248,6 +297,11 @@ final class HostedReplicas implements LocalReplicas {
                     requireOwner(
                             group,
                             isDeleted ? known.getDeletedOrThrow(group) : entry(group).getId());
+                    if (Tombstones.wasAbsent(known, group, config.self())
+                            && folders.containsKey(group)) {
+                        keep(group);
+                        return;
+                    }
                     discard(group);
                     if (isDeleted) {
                         ReplicaFolder.of(config, group).delete();
@@ -257,24 +311,47 @@ final class HostedReplicas implements LocalReplicas {
                 });
     }
 
+    private void keep(int group) throws IOException {
+        ReplicaFolder folder = ReplicaFolder.of(config, group);
+        stop(group);
+        DurableFiles.move(folder.path(), folder.kept().path());
+        kept.add(group);
+        forget(group);
+        LOG.warn(
+                "a namespace was deleted while node {} was out of reach, which keeps its replica in {}; save it with 'quorate cluster salvage --namespace {}', or delete that folder",
+                config.self(),
+                folder.kept().path(),
+                folder.kept().path().getFileName());
+    }
+
     private void discard(int group) throws IOException {
         stop(group);
         node.remove(group);
-        opener.backups().removeSpool(group);
+
         ReplicaFolder.of(config, group).discard();
+        forget(group);
+    }
+
+    private void forget(int group) {
+        opener.backups().removeSpool(group);
         folders.remove(group);
+        ended.remove(group);
         failures.remove(group);
     }
 
     /** The namespace of a group, if this node's files under that number belong to no other. */
     private Namespace entry(int group) {
         Namespace namespace =
-                catalog.known().getNamespacesList().stream()
-                        .filter(each -> each.getGroup() == group)
-                        .findFirst()
+                listed(group)
                         .orElseThrow(() -> new IllegalStateException("its namespace was deleted"));
         requireOwner(group, namespace.getId());
         return namespace;
+    }
+
+    private Optional<Namespace> listed(int group) {
+        return catalog.known().getNamespacesList().stream()
+                .filter(each -> each.getGroup() == group)
+                .findFirst();
     }
 
     private void requireOwner(int group, long id) {
@@ -282,9 +359,11 @@ final class HostedReplicas implements LocalReplicas {
         if (owner != UNKNOWN && owner != id) {
             throw new IllegalStateException(
                     ReplicaFolder.of(config, group).path()
-                            + " belongs to a namespace that the catalog does not have; stop the node, and move "
+                            + " belongs to a namespace that the catalog does not have; stop the node, move "
                             + ReplicaFolder.parentOf(config)
-                            + " away");
+                            + " away, start it, and run 'quorate cluster replace "
+                            + config.self()
+                            + "'");
         }
     }
 

@@ -3,12 +3,12 @@ package io.quorate.server.namespace;
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceLog;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
-import io.quorate.runtime.history.HistoryGate;
+import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.node.NestedNode;
-import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.placement.Assignment;
 import io.quorate.runtime.placement.LocalReplicas.Holding;
 import io.quorate.runtime.placement.ReplicaMover;
@@ -23,11 +23,12 @@ import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.placement.BackupUploads;
 import io.quorate.server.repair.ScrubPace;
 import io.quorate.server.replica.OpenNamespaces;
+import io.quorate.server.status.ConcernKind;
+import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -35,22 +36,22 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs this node's replicas of further namespaces, on a {@link NestedNode} that a {@link
- * ReplicaMover} keeps in line with the catalog. It starts nothing until the catalog first gives
- * this node a replica.
+ * ReplicaMover} keeps in line with the catalog. It starts nothing until the cluster has a
+ * namespace, and {@link SharedLog} says when replicas may run.
  */
 @Singleton
 @Replicated
-final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Founder {
+final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, BackupUploads.Founder {
 
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceHost.class);
 
@@ -59,23 +60,29 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
     private static final long RESTART_MILLIS = 5_000;
     private static final long RESTART_MILLIS_MAX = 60_000;
 
-    /** A start that takes longer is taken for a repair. */
+    /** A start that takes longer is reported as a problem. */
     private static final long START_MILLIS_MAX = 10_000;
 
-    private static final long NUMBER_SECONDS_MAX = 15;
+    /** How often the log's progress is recorded in the node's identity. */
+    private static final long RECORD_MILLIS = 5_000;
+
+    private static final NamespaceLog SOUND = NamespaceLog.getDefaultInstance();
+
     private static final long HANDOVER_SECONDS_MAX = 2;
 
     private record Running(NestedNode node, HostedReplicas replicas, ReplicaMover mover) {}
 
     private final ReplicaOpener opener;
     private final NodeConfig config;
-    private final HistoryGate transport;
+    private final SharedLog log;
+    private final ReplicaReports reports;
     private final OpenNamespaces open;
 
     private final CatalogPlan plan;
     private final Scheduler scheduler;
     private final RecurringTask task;
     private final RecurringTask scrub;
+    private final RecurringTask recording;
     private final ScrubPace pace;
 
     /**
@@ -86,29 +93,32 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
 
     private volatile @Nullable Running running;
 
-    /** Why the nested node does not run, although it should. */
-    private volatile Optional<String> problem = Optional.empty();
-
-    private volatile boolean hasFolder;
+    /** Whether replicas may run on the open log. */
+    private volatile boolean isConfirmed;
 
     private volatile boolean isStopped;
 
-    /** Whether peers remember more of the log than it has. Such a log is never opened again. */
-    private volatile boolean isRolledBack;
-
     private volatile long restartMillis = RESTART_MILLIS;
+
     private volatile long startedNanos;
+
     private volatile long restartNanos;
+
+    /** How many steps the present start has waited. Guarded by this. */
+    private long waits;
+
+    private UnaryOperator<LocalReplicas> observer = UnaryOperator.identity();
 
     NamespaceHost(
             ReplicaOpener opener,
-            HistoryGate transport,
+            SharedLog log,
             ConsensusEngine cluster,
             OpenNamespaces open,
             ReplicaReports reports) {
         this.opener = opener;
         this.config = opener.config();
-        this.transport = transport;
+        this.log = log;
+        this.reports = reports;
         this.open = open;
 
         this.plan = new CatalogPlan(opener.catalog(), () -> cluster.status().membership());
@@ -117,6 +127,8 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
         this.restartNanos = scheduler.nanoTime();
         this.pace = ScrubPace.of(config);
         this.scrub = new RecurringTask(scheduler, ScrubPace.PAUSE_MILLIS_MIN, this::scrubNext);
+        this.recording =
+                new RecurringTask(scheduler, RECORD_MILLIS, () -> blocking(this::recordLog));
         reports.setOwn(this::states);
     }
 
@@ -128,69 +140,69 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
 
     @Override
     public void start() {
-        hasFolder = Files.isDirectory(config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER));
+
         opener.catalog().onChange(() -> task.runWithin(0));
         task.runWithin(0);
+    }
+
+    private CompletionStage<Long> blocking(Supplier<Long> work) {
+        return CompletableFuture.supplyAsync(work, scheduler::blocking);
     }
 
     private CompletionStage<Long> step() {
         Running now = running;
         if (now == null) {
-            long pauseMillis = TimeUnit.NANOSECONDS.toMillis(restartNanos - scheduler.nanoTime());
-            if (pauseMillis > 0) {
-                return RecurringTask.againAfter(pauseMillis);
-            }
-            return hasFolder || plan.known().stream().anyMatch(each -> each.involves(config.self()))
-                    ? CompletableFuture.supplyAsync(this::startNode, scheduler::blocking)
-                    : RecurringTask.againAfter(RecurringTask.IDLE);
+            return blocking(this::startNode);
         }
         Optional<ConsensusError> failure = now.node().failure();
         if (failure.isPresent()) {
-            isRolledBack = failure.get() instanceof ConsensusError.Amnesia;
-            setProblem(failure.get());
-            if (TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - startedNanos)
-                    > RESTART_MILLIS_MAX) {
+            if (millisSince(startedNanos) > RESTART_MILLIS_MAX) {
                 restartMillis = RESTART_MILLIS;
             }
-            return CompletableFuture.runAsync(this::stopNode, scheduler::blocking)
-                    .thenApply(stopped -> pauseBeforeRestart());
+            return blocking(() -> restartAfter(failure.get().asException()));
+        }
+        now.node().setWitnesses(plan.nodes());
+        if (!isConfirmed) {
+            return blocking(() -> confirm(now.node()));
         }
         return RecurringTask.againAfter(
                 now.mover().poll() ? BUSY_PERIOD_MILLIS : IDLE_PERIOD_MILLIS);
     }
 
+    private long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - nanos);
+    }
+
     /** Returns the delay until the next step. */
     private synchronized long startNode() {
-        if (isRolledBack && Files.exists(ReplicaFolder.logOf(config))) {
-            return RESTART_MILLIS;
-        }
-        isRolledBack = false;
-        NestedNode node = null;
         try {
-            node = startUnlessStopped();
-            HostedReplicas replicas = new HostedReplicas(node, opener, open);
-            running =
-                    new Running(
-                            node,
-                            replicas,
-                            new ReplicaMover(node, plan, replicas, scheduler::nanoTime));
-            problem = Optional.empty();
-            startedNanos = scheduler.nanoTime();
-            scrub.runWithin(pace.isOn() ? ScrubPace.PAUSE_MILLIS_MIN : RecurringTask.IDLE);
-            return 0;
-        } catch (IOException | RuntimeException e) {
-            if (node != null) {
-                node.close();
-            }
-            if (isStopped) {
+            if (isStopped || !log.isNeeded()) {
                 return RecurringTask.IDLE;
             }
-            setProblem(PeerCalls.errorOf(e));
-            return pauseBeforeRestart();
+            if (reports.ownLog().getLost() && log.isReplaced()) {
+                if (!log.giveUp()) {
+                    return BUSY_PERIOD_MILLIS;
+                }
+                report(SOUND);
+                restartNanos = scheduler.nanoTime();
+            }
+            if (millisSince(restartNanos) < 0) {
+                return -millisSince(restartNanos);
+            }
+            Optional<NestedNode> node = openUnlessStopped();
+            if (node.isEmpty()) {
+                return awaitStart(
+                        SharedLog.problem(
+                                "it begins a log for namespaces only while default has a quorum"));
+            }
+            host(node.get());
+            return 0;
+        } catch (IOException | RuntimeException e) {
+            return isStopped ? RecurringTask.IDLE : restartAfter(e);
         }
     }
 
-    private NestedNode startUnlessStopped() {
+    private Optional<NestedNode> openUnlessStopped() throws IOException {
         synchronized (starting) {
             if (isStopped) {
                 throw new ConsensusError.Closed().asException();
@@ -201,14 +213,14 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
         scheduler.after(
                 START_MILLIS_MAX,
                 () -> {
-                    if (!hasEnded.get() && running == null && problem.isEmpty()) {
-                        problem =
-                                Optional.of(
-                                        "the log of its namespaces is still being opened or repaired; the node's log says what it waits for");
+                    if (!hasEnded.get()) {
+                        report(
+                                SharedLog.problem(
+                                        "the log of its namespaces is still being opened or repaired; the node's log says what it waits for"));
                     }
                 });
         try {
-            return NestedNode.start(NestedPlan.of(config, transport), this::numberLog);
+            return log.open();
         } finally {
             hasEnded.set(true);
             synchronized (starting) {
@@ -218,40 +230,84 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
         }
     }
 
-    private long pauseBeforeRestart() {
+    private void host(NestedNode node) throws IOException {
+        try {
+            HostedReplicas replicas = new HostedReplicas(node, opener, open);
+            running =
+                    new Running(
+                            node,
+                            replicas,
+                            new ReplicaMover(
+                                    node, plan, observer.apply(replicas), scheduler::nanoTime));
+            startedNanos = scheduler.nanoTime();
+        } catch (IOException | RuntimeException e) {
+            node.close();
+            throw e;
+        }
+    }
+
+    private synchronized long confirm(NestedNode node) {
+        try {
+            if (isStopped || !log.mayRun(node, plan.nodes())) {
+                return awaitStart(log.awaitingPeer());
+            }
+        } catch (IOException e) {
+            return restartAfter(e);
+        }
+        isConfirmed = true;
+        recording.runWithin(recordLog());
+        report(SOUND);
+        scrub.runWithin(pace.isOn() ? ScrubPace.PAUSE_MILLIS_MIN : RecurringTask.IDLE);
+        return 0;
+    }
+
+    private long awaitStart(NamespaceLog why) {
+        if (++waits * BUSY_PERIOD_MILLIS > START_MILLIS_MAX) {
+            report(why);
+        }
+        return BUSY_PERIOD_MILLIS;
+    }
+
+    /** A full disk must not stop the replicas, whose deletions may free it. */
+    private synchronized long recordLog() {
+        Running now = running;
+        if (now == null || !isConfirmed || now.node().failure().isPresent()) {
+            return RecurringTask.IDLE;
+        }
+        try {
+            log.record(now.node());
+        } catch (IOException e) {
+            LOG.debug("node {} cannot record the progress of its log", config.self(), e);
+        }
+        return RECORD_MILLIS;
+    }
+
+    private synchronized long restartAfter(Throwable failure) {
+        report(log.problemOf(failure));
+        stopNode();
         long millis = restartMillis;
         restartMillis = Math.min(RESTART_MILLIS_MAX, 2 * millis);
         restartNanos = scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        return millis;
+        return 0;
     }
 
-    private void setProblem(ConsensusError why) {
-        String wayOut =
-                "move "
-                        + ReplicaFolder.logOf(config)
-                        + " away; each replica is then rebuilt from the others of its namespace";
-        String text = why.message();
-        if (why instanceof ConsensusError.Amnesia amnesia) {
-            text =
-                    "node %s remembers more of the log of its namespaces than it has, as after a rollback; %s"
-                            .formatted(amnesia.peer(), wayOut);
-        } else if (why instanceof ConsensusError.Corrupt) {
-            text += "; if the node does not repair that, stop it, and " + wayOut;
+    private void report(NamespaceLog state) {
+        if (!state.equals(SOUND) && !state.equals(reports.ownLog())) {
+            LOG.error("node {} cannot run its namespaces: {}", config.self(), state.getProblem());
         }
-        if (!problem.equals(Optional.of(text))) {
-            LOG.error("node {} cannot run its namespaces: {}", config.self(), text);
-        }
-        problem = Optional.of(text);
+        reports.setOwnLog(state);
     }
 
-    private long numberLog() {
-        try {
-            return plan.numberLog(config.self())
-                    .toCompletableFuture()
-                    .get(NUMBER_SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (InterruptedException | ExecutionException | TimeoutException e) {
-            throw new IllegalArgumentException(
-                    "it begins a log for namespaces only while default has a quorum", e);
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        NamespaceLog state = reports.ownLog();
+        if (!state.equals(SOUND)) {
+            StatusPart.concern(
+                    status,
+                    ConcernKind.NAMESPACES,
+                    "node " + config.self() + " runs no further namespace",
+                    state.getProblem(),
+                    "");
         }
     }
 
@@ -268,7 +324,18 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
     @Override
     public long append(Namespace namespace, long offset, ByteString data) throws IOException {
         Running now = running;
-        return now == null ? 0 : now.replicas().uploads().append(namespace, offset, data);
+        return now == null || !isConfirmed
+                ? 0
+                : now.replicas().uploads().append(namespace, offset, data);
+    }
+
+    /** Lets the simulator see what the mover does. Call it before the start. */
+    void observe(UnaryOperator<LocalReplicas> wrapper) {
+        observer = wrapper;
+    }
+
+    Optional<OpenReplica> replica(int group) {
+        return Optional.ofNullable(running).flatMap(now -> now.replicas().replica(group));
     }
 
     Optional<NestedNode> node() {
@@ -276,6 +343,9 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
     }
 
     private synchronized void stopNode() {
+        recordLog();
+        isConfirmed = false;
+        waits = 0;
         Running now = running;
         running = null;
         if (now != null) {
@@ -294,8 +364,10 @@ final class NamespaceHost implements NodeService, NodeInfoPart, BackupUploads.Fo
         return Maps.toMap(
                 groups,
                 group ->
-                        now == null
-                                ? ReplicaState.newBuilder().setProblem(problem.orElse("")).build()
+                        now == null || !isConfirmed
+                                ? ReplicaState.newBuilder()
+                                        .setProblem(reports.ownLog().getProblem())
+                                        .build()
                                 : state(now, group));
     }
 

@@ -26,7 +26,12 @@ import java.util.function.Consumer;
  * @param nodes the configs of the nodes
  */
 public record NamespaceSalvage(List<NodeConfig> nodes) {
-    private record Found(int group, ReplicaFolder.Owner owner) {}
+    private record Found(int group, ReplicaFolder.Owner owner, boolean isDeleted) {
+        ReplicaFolder folderAt(NodeConfig node) {
+            ReplicaFolder folder = ReplicaFolder.of(node, group);
+            return isDeleted ? folder.kept() : folder;
+        }
+    }
 
     /** The namespaces of which any of the nodes has a folder. */
     public Set<String> names() throws IOException {
@@ -47,7 +52,7 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
                                 owner ->
                                         found.merge(
                                                 owner.name(),
-                                                new Found(group, owner),
+                                                new Found(group, owner, false),
                                                 BinaryOperator.maxBy(
                                                         Comparator.comparingInt(Found::group))));
             }
@@ -55,11 +60,26 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
         return found;
     }
 
+    /** A replica that was kept after its namespace's deletion goes by the name of its folder. */
+    private Optional<Found> find(String name) throws IOException {
+        for (NodeConfig node : nodes) {
+            for (int group : ReplicaFolder.groups(node, ReplicaFolder.KEPT_SUFFIX)) {
+                if (name.equals(group + ReplicaFolder.KEPT_SUFFIX)) {
+                    return ReplicaFolder.of(node, group)
+                            .kept()
+                            .owner()
+                            .map(owner -> new Found(group, owner, true));
+                }
+            }
+        }
+        return Optional.ofNullable(newestByName().get(name));
+    }
+
     /** As {@link SalvagedState#of(List, RestorePoint, Path, Consumer)}, for a further namespace. */
     public SalvagedState stateOf(
             String name, RestorePoint point, Path scratch, Consumer<String> warnings)
             throws IOException {
-        Found namespace = newestByName().get(name);
+        Found namespace = find(name).orElse(null);
         if (namespace == null) {
             throw new IllegalStateException(
                     "these nodes have no files of namespace "
@@ -73,7 +93,7 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
                 new SurvivingLogs(
                         namespace.group(), Engines.onClassPath(engine -> Map.of()), warnings)) {
             for (NodeConfig node : nodes) {
-                ReplicaFolder folder = ReplicaFolder.of(node, namespace.group());
+                ReplicaFolder folder = namespace.folderAt(node);
                 if (folder.owner().filter(owner -> !owner.equals(namespace.owner())).isPresent()) {
                     throw apart(node, name);
                 }

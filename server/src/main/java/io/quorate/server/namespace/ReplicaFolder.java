@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  */
 record ReplicaFolder(Path path) {
     private static final String OWNER = "namespace";
+    private static final String ENDED = "ended";
+    static final String KEPT_SUFFIX = "-deleted";
     private static final Pattern OWNER_FORMAT =
             Pattern.compile("([0-9a-f]{16}) (\\S+) ([1-9]\\d{0,17}) ([1-9]\\d{0,17})\n");
 
@@ -95,6 +97,20 @@ record ReplicaFolder(Path path) {
                             + owner.getHistoryBytes()
                             + "\n");
         }
+    }
+
+    /** Whether this is the last replica of a group that has ended. */
+    boolean hasEnded() {
+        return Files.exists(path.resolve(ENDED));
+    }
+
+    void markEnded() throws IOException {
+        DurableFiles.write(path.resolve(ENDED), "");
+    }
+
+    /** Where the folder is kept after its namespace was deleted in this node's absence. */
+    ReplicaFolder kept() {
+        return new ReplicaFolder(path.resolveSibling(path.getFileName() + KEPT_SUFFIX));
     }
 
     /** Where the folder is kept after its state has diverged. */

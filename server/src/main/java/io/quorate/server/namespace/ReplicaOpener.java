@@ -13,7 +13,6 @@ import io.quorate.server.catalog.Catalog;
 import io.quorate.server.catalog.CatalogEntry;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DigestThread;
-import io.quorate.server.frontend.PortSharer;
 import io.quorate.server.group.Consensus;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.lifecycle.NodeService;
@@ -45,10 +44,10 @@ final class ReplicaOpener {
 
     private final KvReplica ofDefault;
     private final Catalog catalog;
-    private final PortSharer.SharedPorts ports;
+    private final ReplicaPorts ports;
     private final Executor rounds;
 
-    ReplicaOpener(KvReplica ofDefault, Catalog catalog, PortSharer.SharedPorts ports) {
+    ReplicaOpener(KvReplica ofDefault, Catalog catalog, ReplicaPorts ports) {
         this.ofDefault = ofDefault;
         this.catalog = catalog;
         this.ports = ports;
@@ -154,14 +153,6 @@ final class ReplicaOpener {
         replica.status().add(home.node().disk());
         replica.status().setFilter(new NamespaceReport(entry.name(), ofDefault));
         replica.adminCalls().ifPresent(NamespaceCalls::refuseIn);
-        replica.serveThrough(
-                home.services()
-                        .add(
-                                new PortSharer(
-                                        ports,
-                                        entry,
-                                        replica.engine(),
-                                        replica.health(),
-                                        home.threads().scheduler())));
+        ports.serve(entry, replica);
     }
 }

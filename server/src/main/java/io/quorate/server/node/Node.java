@@ -11,6 +11,7 @@ import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.lifecycle.Container;
 import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.replica.KvReplica;
+import io.quorate.server.thread.DaemonThreads;
 import io.quorate.server.thread.ThreadScheduler;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,10 @@ public final class Node implements AutoCloseable {
         this.config = config;
         this.container = container;
         this.replica = container.start(DefaultReplica.Joined.class).replica();
-        this.stopped = replica.shutdown().onFailure().thenApply(NodeStop::new);
+        this.stopped =
+                replica.shutdown()
+                        .onFailure(task -> DaemonThreads.named("stop").newThread(task).start())
+                        .thenApply(NodeStop::new);
     }
 
     /**

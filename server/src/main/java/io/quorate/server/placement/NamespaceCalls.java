@@ -195,8 +195,7 @@ public final class NamespaceCalls {
     }
 
     private CompletionStage<DeleteNamespaceReply> delete(DeleteNamespaceRequest request) {
-        return change(next -> new NamespaceEdits(overviews.nodes()).delete(next, request))
-                .thenApply(stored -> DeleteNamespaceReply.getDefaultInstance());
+        return new DeletionCall(catalog, overviews, group, request).run();
     }
 
     private CompletionStage<MovePlan> plan(PlanMovesRequest request) {
@@ -207,6 +206,14 @@ public final class NamespaceCalls {
     }
 
     private CompletionStage<StartMovesReply> start(MovePlan plan) {
+        if (plan.getReplacedCount() > 0) {
+            NamespaceEdits edits = new NamespaceEdits(overviews.nodes());
+            return change(
+                            next ->
+                                    plan.getReplacedList()
+                                            .forEach(node -> edits.replaceLog(next, node)))
+                    .thenApply(stored -> StartMovesReply.getDefaultInstance());
+        }
         return current()
                 .thenCompose(
                         read ->

@@ -14,6 +14,7 @@ import io.quorate.admin.v1.NamespaceOrBuilder;
 import io.quorate.admin.v1.UpdateNamespaceRequest;
 import io.quorate.api.ReplicaNode;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.server.catalog.Tombstones;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -67,12 +68,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
                     && other.getPhase() == Namespace.Phase.FOUNDING
                     && other.getName().equals(wanted.getName())
                     && other.getId() != wanted.getId()) {
-                delete(
-                        catalog,
-                        DeleteNamespaceRequest.newBuilder()
-                                .setName(other.getName())
-                                .setId(other.getId())
-                                .build());
+                Tombstones.delete(catalog, other.getId());
             }
         }
     }
@@ -187,11 +183,26 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
                 + " is not ready, and so cannot move; wait until it is, or delete it";
     }
 
+    /** Deletes a namespace, or asks its group to end; see {@link Deletion}. */
     public void delete(NamespaceCatalog.Builder catalog, DeleteNamespaceRequest request) {
         if (!catalog.getDeletedMap().containsValue(request.getId())) {
             int index = indexOf(catalog, request.getName(), request.getId());
-            catalog.putDeleted(catalog.getNamespaces(index).getGroup(), request.getId())
-                    .removeNamespaces(index);
+            new Deletion(catalog.getNamespaces(index), nodes)
+                    .enter(catalog, index, request.getForce());
+        }
+    }
+
+    /** Lets a node give up the log that it has lost, and get its replicas from the others. */
+    public void replaceLog(NamespaceCatalog.Builder catalog, int node) {
+        boolean isLost =
+                nodes.stream()
+                        .anyMatch(
+                                each ->
+                                        each.getNode() == node
+                                                && each.getUp()
+                                                && each.getRoom().getLog().getLost());
+        if (isLost && !catalog.getReplacedList().contains(node)) {
+            catalog.addReplaced(node);
         }
     }
 

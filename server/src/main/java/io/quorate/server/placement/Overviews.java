@@ -135,6 +135,9 @@ public final class Overviews {
     }
 
     private static String state(NamespaceStatus.Builder status) {
+        if (status.getEntry().getEnding()) {
+            return "deleting";
+        }
         if (!status.getEntry().getReady()) {
             return status.getEntry().hasRestore() ? "restoring" : "starting";
         }

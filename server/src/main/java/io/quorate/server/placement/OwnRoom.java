@@ -4,6 +4,7 @@ import io.quorate.admin.v1.NodeRoom;
 import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.lifecycle.Replicated;
@@ -28,9 +29,11 @@ final class OwnRoom implements NodeInfoPart {
     private final NodeConfig config;
     private final DiskMonitor disk;
     private final OpenPorts ports;
+    private final ReplicaReports reports;
     private final NodeRoom fixed;
 
-    OwnRoom(NodeConfig config, DiskMonitor disk, OpenPorts ports) {
+    OwnRoom(NodeConfig config, DiskMonitor disk, OpenPorts ports, ReplicaReports reports) {
+        this.reports = reports;
         this.config = config;
         this.disk = disk;
         this.ports = ports;
@@ -53,7 +56,7 @@ final class OwnRoom implements NodeInfoPart {
             long reserve = Math.min(RESERVE_BYTES_MAX, status.getDiskSize() / DISK_PER_RESERVE);
             room.setDiskBytes(Math.max(0, status.getDiskFree() - reserve));
         }
-        info.setRoom(room);
+        info.setRoom(room.setLog(reports.ownLog()));
     }
 
     private List<Integer> usedPorts() {

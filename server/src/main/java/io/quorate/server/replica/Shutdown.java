@@ -15,6 +15,7 @@ import io.quorate.server.lifecycle.StopSignal;
 import io.quorate.server.status.OpenPorts;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,10 +55,11 @@ public final class Shutdown {
      * Arranges for the replica to stop serving clients when one of its components fails. Call it
      * once the replica has started.
      *
+     * @param executor may block
      * @return completes when the replica has stopped serving
      */
-    public CompletionStage<ConsensusError> onFailure() {
-        signal.handle(this::stopServing);
+    public CompletionStage<ConsensusError> onFailure(Executor executor) {
+        signal.handle(this::stopServing, executor);
         return signal.stopped();
     }
 

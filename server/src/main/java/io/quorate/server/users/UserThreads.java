@@ -35,7 +35,7 @@ public final class UserThreads implements NodeService {
     private final Scheduler scheduler;
     private final Logins logins;
 
-    UserThreads(Scheduler scheduler) {
+    public UserThreads(Scheduler scheduler) {
         this.scheduler = scheduler;
         this.logins = new Logins(scheduler, this::hash);
     }

@@ -15,7 +15,8 @@ class StopSignalTest {
         signal.handle(
                 () -> {
                     throw new NoClassDefFoundError("gone");
-                });
+                },
+                Runnable::run);
         signal.raise(why);
         assertThat(signal.stopped().toCompletableFuture().get(30, TimeUnit.SECONDS)).isEqualTo(why);
     }

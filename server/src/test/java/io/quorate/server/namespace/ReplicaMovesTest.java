@@ -47,6 +47,7 @@ class ReplicaMovesTest {
             nodes.stop(3);
             DurableFiles.deleteTree(lost);
             nodes.start(3);
+            namespaces.replaceLog(3);
             awaitValue(namespaces, 3, "shop", "s");
             awaitValue(namespaces, 3, "jobs", "j");
 

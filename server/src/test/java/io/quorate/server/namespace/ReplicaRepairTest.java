@@ -48,10 +48,11 @@ class ReplicaRepairTest {
             cluster.awaitValue(3, "shop", "a value in a snapshot");
 
             cluster.whileStopped(3, () -> DurableFiles.deleteTree(log));
+            cluster.namespaces.replaceLog(3);
             cluster.awaitVoter(3, "shop");
             cluster.awaitValue(3, "shop", "a value in a snapshot");
             assertThat(cluster.namespaces.runs(3, "alone")).isFalse();
-            assertThat(alone.resolve("kv")).isNotEmptyDirectory();
+            assertThat(alone.resolveSibling("set-aside-1/2/kv")).isNotEmptyDirectory();
         }
     }
 
@@ -103,8 +104,8 @@ class ReplicaRepairTest {
                         DurableFiles.deleteTree(log);
                         copy(copy, log);
                     });
-            cluster.awaitProblem(3, "shop", "as after a rollback; move " + log);
-            cluster.whileStopped(3, () -> DurableFiles.deleteTree(log));
+            cluster.awaitProblem(3, "shop", log + " is an older copy");
+            cluster.namespaces.replaceLog(3);
             cluster.awaitVoter(3, "shop");
             cluster.awaitValue(3, "shop", "later");
         }

@@ -4,6 +4,7 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.OpenNamespaces;
 import java.util.List;
@@ -77,6 +78,12 @@ public final class TestNamespaces {
                                 .addAllNodes(List.of(replicas))
                                 .setPhase(Namespace.Phase.MOVING));
         awaitSettled(replicas[0], name);
+    }
+
+    /** Gives up the log of a node's further namespaces, once the node reports it as lost. */
+    public void replaceLog(int node) {
+        TestNodes.await(() -> part(node, ReplicaReports.class).ownLog().getLost());
+        change(node, catalog -> catalog.addReplaced(node));
     }
 
     public void edit(int node, String name, Consumer<Namespace.Builder> edit) {

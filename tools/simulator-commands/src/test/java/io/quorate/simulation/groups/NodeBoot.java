@@ -36,7 +36,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 
 /**
  * Starts a {@link GroupNode} or a {@link NestedNode} in a simulated process, or repairs its log.
@@ -144,14 +143,14 @@ public final class NodeBoot {
 
     /** As {@link NestedNode#start}, on the transport of the replica beside it. */
     public static NestedNode startNested(
-            SimHost host, ReplicaRuntime.Gate outer, LongSupplier logNumber) {
+            SimHost host, ReplicaRuntime.Gate outer, NestedNode.LogCheck check) {
         Member self = NestedNode.voter(host.id());
         NodeBoot boot =
                 new NodeBoot(host, self, List.of(self), NestedNode.transportsOn(outer), Set.of());
         SharedStorage storage = new SharedStorage(boot.openFiles());
         try {
-            return NestedNode.start(boot.plan, boot.environment, storage, logNumber);
-        } catch (ConsensusException e) {
+            return NestedNode.start(boot.plan, boot.environment, storage, check);
+        } catch (RuntimeException e) {
             storage.close();
             throw e;
         }

@@ -140,7 +140,17 @@ final class HostingNode implements SimServer.Instance {
         }
         NestedNode node =
                 NodeBoot.startNested(
-                        host, new OuterGate(host.transport(), world::observe), this::logNumber);
+                        host,
+                        new OuterGate(host.transport(), world::observe),
+                        new NestedNode.LogCheck() {
+                            @Override
+                            public void accept(NestedNode.LogMark found) {}
+
+                            @Override
+                            public long number() {
+                                return logNumber();
+                            }
+                        });
         folder.onUsed();
         SimulatedReplicas replicas = new SimulatedReplicas(world, host, node, catalog);
         running =
@@ -150,7 +160,15 @@ final class HostingNode implements SimServer.Instance {
     /** A server blocks here. The simulated one starts again when it has the number. */
     private long logNumber() {
         if (logNumber.isCompletedExceptionally()) {
-            logNumber = plan.numberLog(host.id()).toCompletableFuture();
+            logNumber =
+                    catalog.change(
+                                    next ->
+                                            next.putLogs(
+                                                    host.id().value(),
+                                                    next.getLogsOrDefault(host.id().value(), 0)
+                                                            + 1))
+                            .thenApply(stored -> stored.getLogsOrThrow(host.id().value()))
+                            .toCompletableFuture();
             throw NO_NUMBER.asException();
         }
         return logNumber.join();

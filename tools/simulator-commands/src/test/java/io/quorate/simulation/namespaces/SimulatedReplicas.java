@@ -117,6 +117,11 @@ final class SimulatedReplicas implements LocalReplicas {
                 });
     }
 
+    @Override
+    public CompletionStage<?> end(int group) {
+        return delete(group);
+    }
+
     /** Stops a replica for good, as a comparison of digests may. */
     void diverge(int group) {
         host.log("diverges in group " + group);

@@ -8,21 +8,48 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
+import io.quorate.runtime.backup.SetAside;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
+import io.quorate.server.lifecycle.Replicated;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Derives the configuration of the node that hosts further namespaces from that of the server. */
-final class NestedPlan {
+/** The shared log in the node's folder, with a configuration that is derived from the server's. */
+@Singleton
+@Replicated
+record DiskLogFiles(NodeConfig config, HistoryGate transport) implements LogFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskLogFiles.class);
 
-    private NestedPlan() {}
+    @Override
+    public boolean exists() {
+        return !new NodeFolder(ReplicaFolder.logOf(config)).isEmpty();
+    }
 
-    static ReplicaRuntime.NodePlan of(NodeConfig config, HistoryGate transport) {
+    @Override
+    public NestedNode open(NestedNode.LogCheck check) {
+        return NestedNode.start(plan(), check);
+    }
+
+    @Override
+    public void setAside() throws IOException {
+        Path folder = ReplicaFolder.parentOf(config);
+        SetAside.move(folder, SetAside.dataIn(folder))
+                .ifPresent(
+                        to -> LOG.warn("node {} keeps its old replicas in {}", config.self(), to));
+    }
+
+    private ReplicaRuntime.NodePlan plan() {
         Member self = NestedNode.voter(config.self());
         NodeLimits usual = NodeLimits.DEFAULT;
         StorageProvider wal = Providers.storages().named("wal");
