@@ -10,6 +10,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.placement.Assignment;
+import io.quorate.runtime.placement.LocalReplicas;
 import io.quorate.runtime.placement.LocalReplicas.Holding;
 import io.quorate.runtime.placement.ReplicaMover;
 import io.quorate.server.catalog.CatalogPlan;
