@@ -12,6 +12,7 @@ CONSTANTS
     First,      \* the plan at the beginning
     PlansMax,
     WipesMax,
+    MayDelete,
     VersionMax
 
 CONSTANTS       \* the rules
@@ -19,7 +20,10 @@ CONSTANTS       \* the rules
     NameTheVersion,      \* a change takes effect only on the members that it is based on
     PromoteOnlySelf,     \* no other node makes a learner a voter
     LeaveBeforeJoin,     \* a voter without a replica leaves the group before it joins again
-    RemoveOnlySurplus    \* a voter that is not swapped leaves only once all planned nodes vote
+    RemoveOnlySurplus,   \* a voter that is not swapped leaves only once all planned nodes vote
+    GroupEndsItself,     \* without force, the name is free only after the group has ended
+    EndAlone,            \* a group ends at its only member
+    AskAfterBoot         \* a node that starts serves only after it has asked a peer
 
 VARIABLES
     plan,
@@ -28,16 +32,24 @@ VARIABLES
     seen,       \* for each node, the plan and the members that its present step has read
     changes,    \* the requested changes
     joins,      \* the nodes that have ever asked to join
+    phase,      \* of the name: "listed", "ending", "deleted" or "created again"
+    ended,      \* the nodes whose replica has stopped for good
+    down,       \* the nodes that were stopped before a forced deletion, and have not started
     \* Only the invariants, and the limits of the model, read the following.
     wiped,      \* the voters that have lost their disk, and have not left since
     plans,
     wipes
 
-vars == <<plan, members, stores, seen, changes, joins, wiped, plans, wipes>>
+moves == <<plan, members, stores, seen, changes, joins, wiped, plans, wipes>>
+life == <<phase, ended, down>>
 
-Idle == [plan |-> {}, members |-> [voters |-> {}, learners |-> {}, version |-> 0]]
+Idle == [plan |-> {}, ending |-> FALSE,
+         members |-> [voters |-> {}, learners |-> {}, version |-> 0]]
 All(m) == m.voters \cup m.learners
-IsActing(n) == seen[n] # Idle
+IsBusy(n) == seen[n] # Idle
+IsActing(n) == IsBusy(n) /\ ~seen[n].ending
+CanDecide == 2 * Cardinality((members.voters \cap stores) \ (ended \cup down))
+                > Cardinality(members.voters)
 End(n) == seen' = [seen EXCEPT ![n] = Idle]
 
 Request(n, voters, learners) ==
@@ -48,8 +60,9 @@ Request(n, voters, learners) ==
 
 \* Code: MoveStep.run MemberChanges.onAsk
 Read(n) ==
-    /\ ~IsActing(n)
-    /\ seen' = [seen EXCEPT ![n] = [plan |-> plan, members |-> members]]
+    /\ ~IsBusy(n)
+    /\ seen' = [seen EXCEPT ![n] =
+        [plan |-> plan, ending |-> phase # "listed", members |-> members]]
     /\ UNCHANGED <<plan, members, stores, changes, joins, wiped, plans, wipes>>
 
 \* Code: MoveStep.next
@@ -108,7 +121,7 @@ Tidy(n) ==
 
 \* A step also ends by a timeout, or by a crash.
 Abandon(n) ==
-    /\ IsActing(n) /\ End(n)
+    /\ IsBusy(n) /\ End(n)
     /\ UNCHANGED <<plan, members, stores, changes, joins, wiped, plans, wipes>>
 
 \* Code: MemberChanges.onChange
@@ -130,30 +143,70 @@ Wipe(n) ==
     /\ End(n)
     /\ UNCHANGED <<plan, members, changes, joins, plans>>
 
+\* Code: MoveStep.shrinkOrStop
+Shrink(n) ==
+    /\ seen[n].ending /\ n \in seen[n].members.voters \cap stores /\ All(seen[n].members) # {n}
+    /\ Request(n, {n}, {})
+
+\* Code: MoveStep.shrinkOrStop
+Stop(n) ==
+    /\ seen[n].ending /\ n \in seen[n].members.voters \cap stores
+    /\ EndAlone => All(seen[n].members) = {n}
+    /\ ended' = ended \cup {n} /\ UNCHANGED <<phase, down>>
+
+\* Code: MoveStep.end
+FreeName ==
+    /\ phase = "ending" /\ (GroupEndsItself => ended # {})
+    /\ phase' = "deleted" /\ UNCHANGED <<ended, down>>
+
+AskToEnd == MayDelete /\ phase = "listed" /\ phase' = "ending" /\ UNCHANGED <<ended, down>>
+
+\* The operator vouches that no replica runs out of reach.
+Force ==
+    /\ MayDelete /\ phase = "listed"
+    /\ phase' = "deleted" /\ down' = Nodes /\ UNCHANGED ended
+
+Boot(n) ==
+    /\ n \in down /\ down' = down \ {n}
+    /\ ended' = IF AskAfterBoot THEN ended \cup {n} ELSE ended
+    /\ UNCHANGED phase
+
+CreateAgain == phase = "deleted" /\ phase' = "created again" /\ UNCHANGED <<ended, down>>
+
 -----------------------------------------------------------------------------
 Init ==
     /\ plan = First /\ stores = First /\ seen = [n \in Nodes |-> Idle]
     /\ members = [voters |-> First, learners |-> {}, version |-> 0]
     /\ changes = {} /\ joins = {} /\ wiped = {} /\ plans = 0 /\ wipes = 0
+    /\ phase = "listed" /\ ended = {} /\ down = {}
 
-Next ==
+Move ==
     \/ Replan
     \/ \E c \in changes : Change(c)
     \/ \E n \in Nodes :
         \/ Read(n) \/ Delete(n) \/ Leave(n) \/ AskToJoin(n) \/ Admit(n) \/ Store(n)
-        \/ Tidy(n) \/ Abandon(n) \/ Wipe(n)
+        \/ Tidy(n) \/ Shrink(n) \/ Abandon(n) \/ Wipe(n)
         \/ \E learner \in Nodes : Promote(n, learner)
 
+Next ==
+    \/ down = {} /\ (ended = {} \/ CanDecide) /\ Move /\ UNCHANGED life
+    \/ /\ AskToEnd \/ FreeName \/ Force \/ CreateAgain \/ \E n \in Nodes : Stop(n) \/ Boot(n)
+       /\ UNCHANGED moves
+
 \* The model lets two nodes have a step under way at a time, and two changes be.
-Bounded == Cardinality({n \in Nodes : IsActing(n)}) <= 2 /\ Cardinality(changes) <= 2
+Bounded == Cardinality({n \in Nodes : IsBusy(n)}) <= 2 /\ Cardinality(changes) <= 2
 
 \* A voter has all that it has accepted, unless it has lost its disk, and then it has nothing.
 VotersRemember == members.voters \ stores = wiped
 
 \* Only a lost disk takes a replica away without another in its place.
-ReplicasStay == Cardinality(members.voters) + wipes >= Cardinality(First)
+ReplicasStay == phase = "listed" => Cardinality(members.voters) + wipes >= Cardinality(First)
+
+\* No two groups serve under one name.
+OneServes == phase = "created again" => ~CanDecide
 
 Goals ==
+    /\ Goal("an end during a move", phase = "created again" /\ ended = members.voters /\ ended # First)
     /\ Goal("a finished move", members.voters # First /\ members.voters = plan /\ stores = plan)
     /\ Goal("a replaced disk", wipes > 0 /\ wiped = {} /\ members.voters = plan)
 =============================================================================

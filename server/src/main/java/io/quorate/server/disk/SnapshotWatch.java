@@ -77,10 +77,14 @@ public final class SnapshotWatch implements NodeService, StatusPart {
     }
 
     private static boolean hasDamagedSnapshot(SwitchableEngine engine) {
-        return engine.generation()
-                .map(engine::snapshots)
-                .filter(SnapshotStore::isDamaged)
-                .isPresent();
+        try {
+            return engine.generation()
+                    .map(engine::snapshots)
+                    .filter(SnapshotStore::isDamaged)
+                    .isPresent();
+        } catch (ConsensusException closedMeanwhile) {
+            return false;
+        }
     }
 
     private static long bytesOf(KvStore store) {

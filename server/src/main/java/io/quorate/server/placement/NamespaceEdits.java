@@ -150,7 +150,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
      * Gives a namespace other nodes. One that is not ready keeps its nodes, since its founder must
      * not change.
      */
-    static void replan(Namespace.Builder namespace, List<Integer> after) {
+    public static void replan(Namespace.Builder namespace, List<Integer> after) {
         if (!namespace.getReady()) {
             throw invalid(notReady(namespace));
         }

@@ -94,7 +94,8 @@ final class ReplicaStatusParts implements NodeInfoPart {
                                 home.readers(),
                                 scheduler));
         KeyCounts keys = all.add(new KeyCounts(meters, scheduler));
-        Footprint footprint = all.add(new Footprint(group.clientDatabase(), home.readers()));
+        Footprint footprint =
+                all.add(new Footprint(group.clientDatabase(), home.readers(), scheduler));
         this.history =
                 services.add(
                         new NodeHistory(

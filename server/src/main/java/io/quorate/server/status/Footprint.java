@@ -4,6 +4,7 @@ import io.quorate.admin.status.ProcessMemory;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.thread.Readers;
+import io.quorate.server.thread.Scheduler;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,8 +37,8 @@ public final class Footprint implements StatusPart {
     private volatile long countedApplied;
     private volatile OptionalLong keys = OptionalLong.empty();
 
-    public Footprint(KvDatabase database, Readers readers) {
-        this(database, readers.forQueries(), System::nanoTime);
+    public Footprint(KvDatabase database, Readers readers, Scheduler scheduler) {
+        this(database, readers.forQueries(), scheduler::nanoTime);
     }
 
     Footprint(KvDatabase database, Executor readers, LongSupplier nanoTime) {

@@ -4,7 +4,7 @@ import io.quorate.server.lifecycle.NodeService;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,7 +30,7 @@ public final class ScopedScheduler implements Scheduler, NodeService {
     private final Executor rounds;
 
     /** The next rounds of the tasks that have slowed down. */
-    private final Set<Round> slowed = ConcurrentHashMap.newKeySet();
+    private final Set<Round> slowed = new CopyOnWriteArraySet<>();
 
     private volatile BooleanSupplier isAsleep = () -> false;
     private volatile long awakeNanos;

@@ -37,9 +37,8 @@ class NamespaceSimulationTest {
                     List.of(
                             "io.quorate.runtime.node.",
                             "io.quorate.runtime.placement.",
-                            "io.quorate.server.catalog.",
-                            "io.quorate.server.placement.",
-                            "io.quorate.server.record.",
+                            "io.quorate.server.",
+                            "io.quorate.simulation.server.",
                             "io.quorate.simulation.groups.",
                             "io.quorate.simulation.namespaces."));
 
@@ -56,7 +55,7 @@ class NamespaceSimulationTest {
                                 .as("seed " + run.report().seed())
                                 .isEmpty());
         assertThat(runs.stream().flatMap(run -> run.counts().keySet().stream()))
-                .contains("writes", "wake-ups", "plans", "joins", "deleted replicas");
+                .contains("writes", "sleeps", "ended groups", "plans", "joins", "deleted replicas");
         assertThat(NamespaceWorlds.run(1, 0).report().hash())
                 .isEqualTo(runs.get(0).report().hash());
     }
@@ -64,6 +63,40 @@ class NamespaceSimulationTest {
     static Stream<Arguments> mistakes() {
 
         return Stream.of(
+                arguments(
+                        in(
+                                        SERVER + "namespace/SharedLog",
+                                        "a rolled-back node serves without a peer's acknowledgement")
+                                .was("node.isAcknowledged() && catalog.hasAsked()")
+                                .is("true"),
+                        "of solo, after a client has seen"),
+                arguments(
+                        in(
+                                        SERVER + "catalog/Catalog",
+                                        "a node ignores the deletions that its peers report")
+                                .was("reported.putAll(info.getUnconfirmedDeletionsMap());")
+                                .is(""),
+                        "of solo, after a client has seen"),
+                arguments(
+                        in(
+                                        SERVER + "namespace/HostedReplicas",
+                                        "a namespace that is created again repeats its versions")
+                                .was(
+                                        "Tombstones.mayHaveHadClients(catalog.known(), namespace.getName())")
+                                .is("false"),
+                        "after a client has seen"),
+                arguments(
+                        in(
+                                        SERVER + "namespace/SharedLog",
+                                        "a missing log is replaced without an operator")
+                                .was("identity.isInUse(hadLogBeforeStart())")
+                                .is("files.exists() && identity.isInUse(hadLogBeforeStart())"),
+                        "although its log is the newest"),
+                arguments(
+                        in(STEP, "a group ends before its leader is alone")
+                                .was("confirmed.members().members().equals(alone)")
+                                .is("true"),
+                        "ends while other voters"),
                 arguments(
                         in(STEP, "a node deletes a replica because the plan says so")
                                 .was("if (own.isEmpty()) {")
@@ -111,13 +144,13 @@ class NamespaceSimulationTest {
                         in(
                                         SERVER + "catalog/CatalogPlan",
                                         "a namespace is ready once it is founded")
-                                .was("namespace.getReady()")
+                                .was("next == Assignment.Phase.SETTLED")
                                 .is("true")
                                 .soakOnly(),
                         "is ready before it has had its voters"),
                 arguments(
-                        in(SERVER + "catalog/CatalogPlan", "each log of a node has the same number")
-                                .was("current.getLogsOrDefault(node.value(), 0) + 1")
+                        in(SERVER + "namespace/SharedLog", "each log of a node has the same number")
+                                .was("next.getLogsOrDefault(self, 0) + 1")
                                 .is("1")
                                 .soakOnly(),
                         "although its log is the newest"),

@@ -5,8 +5,6 @@ import io.quorate.admin.v1.DeleteNamespaceRequest;
 import io.quorate.admin.v1.MovePlan;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
-import io.quorate.admin.v1.NamespaceNode;
-import io.quorate.admin.v1.NodeRoom;
 import io.quorate.admin.v1.PlanMovesRequest;
 import io.quorate.admin.v1.UpdateNamespaceRequest;
 import io.quorate.api.NodeId;
@@ -20,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Random changes of the catalog: the server's own, and plans that its placement would not choose.
@@ -42,23 +41,6 @@ final class CatalogCommands {
         this.random = random;
     }
 
-    private List<NamespaceNode> reports() {
-        return world.nodes().stream()
-                .map(
-                        node ->
-                                NamespaceNode.newBuilder()
-                                        .setNode(node.value())
-                                        .setUp(!isDead(node.value()))
-                                        .setRoom(
-                                                NodeRoom.newBuilder()
-                                                        .setZone("zone-" + node.value() % 3)
-                                                        .setHeapBytes(1 << 30)
-                                                        .addEngines("raft")
-                                                        .addEngines("paxos"))
-                                        .build())
-                .toList();
-    }
-
     boolean isDead(int node) {
         return node == DEAD_NODE || world.folder(NodeId.of(node)).isGivenUp();
     }
@@ -68,43 +50,58 @@ final class CatalogCommands {
         if (count >= NAMESPACES_MAX) {
             return;
         }
-        int id = 1 + count + catalog.getDeletedCount();
-        CreateNamespaceRequest.Builder request =
-                CreateNamespaceRequest.newBuilder().setReplicas(anySize());
-        request.getNamespaceBuilder()
-                .setName("namespace-" + id)
-                .setId(id)
-                .setEngine(random.chance(0.5) ? "raft" : "paxos");
-        new NamespaceEdits(reports()).create(catalog, request.build(), 0);
+        create(
+                catalog,
+                IntStream.iterate(1, number -> number + 1)
+                        .mapToObj(number -> "namespace-" + number)
+                        .filter(
+                                name ->
+                                        catalog.getNamespacesList().stream()
+                                                .noneMatch(each -> each.getName().equals(name)))
+                        .findFirst()
+                        .orElseThrow(),
+                anySize());
         if (random.chance(0.2)) {
             moveAnywhere(catalog.getNamespacesBuilder(count));
         }
     }
 
-    private int anySize() {
+    void create(NamespaceCatalog.Builder catalog, String name, int replicas) {
+        int id = 1 + catalog.getNamespacesCount() + catalog.getDeletedCount();
+        CreateNamespaceRequest.Builder request =
+                CreateNamespaceRequest.newBuilder().setReplicas(replicas);
+        request.getNamespaceBuilder()
+                .setName(name)
+                .setId(id)
+                .setEngine(random.chance(0.5) ? "raft" : "paxos");
+        new NamespaceEdits(world.reports()).create(catalog, request.build(), 0);
+    }
+
+    int anySize() {
         return random.chance(world.favoursSingleReplicas ? 0.8 : 0.05)
                 ? 1
                 : random.chance(0.75) ? 3 : 5;
     }
 
-    void delete(NamespaceCatalog.Builder catalog, Namespace entry) {
-        new NamespaceEdits(reports())
+    void delete(NamespaceCatalog.Builder catalog, Namespace entry, boolean force) {
+        new NamespaceEdits(world.reports())
                 .delete(
                         catalog,
                         DeleteNamespaceRequest.newBuilder()
+                                .setForce(force)
                                 .setName(entry.getName())
                                 .setId(entry.getId())
                                 .build());
     }
 
-    void resize(NamespaceCatalog.Builder catalog, Namespace entry) {
-        new NamespaceEdits(reports())
+    void resize(NamespaceCatalog.Builder catalog, Namespace entry, int replicas) {
+        new NamespaceEdits(world.reports())
                 .update(
                         catalog,
                         UpdateNamespaceRequest.newBuilder()
                                 .setName(entry.getName())
                                 .setId(entry.getId())
-                                .setReplicas(anySize())
+                                .setReplicas(replicas)
                                 .build());
     }
 
@@ -116,7 +113,7 @@ final class CatalogCommands {
         if (random.chance(0.5)) {
             request.addDrain(node.value());
         }
-        MovePlans plans = new MovePlans(reports());
+        MovePlans plans = new MovePlans(world.reports());
         MovePlan plan = plans.plan(read, request.build());
         plans.start(catalog, read, plan);
     }
@@ -162,9 +159,10 @@ final class CatalogCommands {
     void replan(Namespace.Builder entry, List<Integer> nodes) {
         if (!nodes.equals(entry.getNodesList())) {
             earlier.put(entry.getGroup(), List.copyOf(entry.getNodesList()));
-            entry.clearNodes().addAllNodes(nodes);
-            if (entry.getPhase() == Namespace.Phase.SETTLED) {
-                entry.setPhase(Namespace.Phase.MOVING);
+            if (entry.getReady()) {
+                NamespaceEdits.replan(entry, nodes);
+            } else {
+                entry.clearNodes().addAllNodes(nodes);
             }
         }
     }

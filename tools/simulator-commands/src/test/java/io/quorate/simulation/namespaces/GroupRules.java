@@ -1,9 +1,11 @@
 package io.quorate.simulation.namespaces;
 
 import io.quorate.admin.v1.Namespace;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.simulation.groups.Ledger;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.server.replica.KvReplica;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,14 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What has really happened to the group of one namespace, and the rules for its replicas. The
- * {@link Ledger} has the rules for its commands.
+ * {@link Clients} have the rules for its commands.
  */
 final class GroupRules {
 
     /** With fewer voters, a group cannot do without one. */
     private static final int TOLERANT_VOTERS = 3;
 
-    final Ledger ledger;
     private final String name;
     private final Consumer<String> violations;
 
@@ -48,11 +49,13 @@ final class GroupRules {
     GroupRules(int group, Consumer<String> violations) {
         this.name = "group " + group;
         this.violations = violations;
-        this.ledger = new Ledger(name, violations);
     }
 
     private void onPlanned(Namespace entry) {
         plannedLeast = Math.min(plannedLeast, entry.getNodesCount());
+        if (entry.getEnding()) {
+            plannedLeast = 1;
+        }
         mayLackQuorum |= !lost.isEmpty() && plannedLeast < TOLERANT_VOTERS;
         if (entry.getReady() && !isReady) {
             isReady = true;
@@ -69,8 +72,19 @@ final class GroupRules {
         isDeleted = isListedAsDeleted;
     }
 
-    /** Takes note of members that a replica knows to be decided. */
-    void onDecided(int ofGeneration, Membership decided, boolean byLeader) {
+    /** Takes note of the members that a replica shows, if it knows them to be decided. */
+    void observe(KvReplica replica) {
+        Optional<Generation> shown = replica.consensus().switchable().orElseThrow().generation();
+        EngineStatus status = replica.engine().status();
+        if (shown.isPresent()
+                && status.health() == EngineStatus.Health.RUNNING
+                && status.membership().version() - shown.get().versions()
+                        <= Math.max(status.decided(), replica.versions().appliedPosition())) {
+            onDecided(shown.get().number(), status.membership(), status.leading());
+        }
+    }
+
+    private void onDecided(int ofGeneration, Membership decided, boolean byLeader) {
         Membership before = members;
         boolean isNewer =
                 before == null
@@ -127,6 +141,10 @@ final class GroupRules {
         lost.remove(node);
     }
 
+    void onEnded(NodeId node) {
+        require(isDeleted || voters().equals(List.of(node)), "ends while other voters could go on");
+    }
+
     void onReplicaDeleted(NodeId node) {
         require(
                 isDeleted || !voters().contains(node) || (lost.contains(node) && !hasBeenJoined),
@@ -159,10 +177,6 @@ final class GroupRules {
 
     boolean isIntactAt(NodeId node) {
         return intact.contains(node);
-    }
-
-    boolean hasMembers(Membership shown) {
-        return shown.equals(members);
     }
 
     List<NodeId> voters() {

@@ -1,293 +1,310 @@
 package io.quorate.simulation.namespaces;
 
 import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.ReplicaState;
+import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
-import io.quorate.kv.state.KvStateMachine;
-import io.quorate.kv.state.VersionedStore;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
+import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.node.NestedNode;
-import io.quorate.runtime.placement.LocalReplicas;
-import io.quorate.runtime.placement.ReplicaMover;
 import io.quorate.server.catalog.Catalog;
-import io.quorate.server.catalog.CatalogPlan;
+import io.quorate.server.frontend.PortSharer;
+import io.quorate.server.namespace.SimulatedNode;
+import io.quorate.server.placement.NamespaceEdits;
+import io.quorate.server.replica.KvReplica;
 import io.quorate.simulation.groups.NodeBoot;
-import io.quorate.simulation.server.SimulatedServer;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One boot of a node of a {@link NamespaceWorld}: a server with the real catalog, and beside it the
- * real {@link NestedNode} and {@link ReplicaMover}, which it starts and polls as a server does.
+ * One boot of a node of a {@link NamespaceWorld}: a {@link SimulatedNode}, its disk and its
+ * clients.
  */
-final class HostingNode implements SimServer.Instance {
-
+final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
     private static final long TICK_MILLIS = 50;
-    private static final int IDLE_TICKS = 20;
-    private static final ConsensusError NO_NUMBER =
-            new ConsensusError.Invalid("a new log needs a number");
 
-    private record Running(NestedNode node, SimulatedReplicas replicas, ReplicaMover mover) {}
+    /** How long a node runs without a folder that is not mounted. */
+    private static final int UNMOUNTED_TICKS = 30;
 
     final SimHost host;
+    final SimulatedNode server;
     private final NamespaceWorld world;
     private final NodeFolder folder;
-    private final VersionedStore store = NamespaceWorld.newStore();
     private final SimRandom random;
-    private Catalog catalog;
-    private CatalogPlan plan;
-    private @Nullable Running running;
-    private CompletableFuture<Integer> logNumber =
-            CompletableFuture.failedFuture(NO_NUMBER.asException());
-    private int idleTicks;
-    private boolean hasWork;
+    private @Nullable NestedNode nested;
+    private CompletableFuture<?> replacing = CompletableFuture.allOf();
+    private int ticks;
+    private boolean hasOpenedLog;
+    private boolean hasStarted;
     private boolean isEnding;
 
-    HostingNode(NamespaceWorld world, SimHost host) {
+    HostingNode(NamespaceWorld world, SimHost host) throws IOException {
         this.world = world;
         this.host = host;
         this.folder = world.folder(host.id());
         this.random = host.random("clients");
+        this.server = new SimulatedNode(host, folder.path, NamespaceWorld::versioned);
     }
 
     @Override
     public StateMachine machine() {
-        return new KvStateMachine(store);
+        return server.machine();
     }
 
     @Override
     public void start(ConsensusEngine engine) {
-        SimulatedServer server = new SimulatedServer(host, engine, store);
-        catalog = new Catalog(server.group(), store, Optional::empty);
-        plan = new CatalogPlan(catalog, () -> engine.status().membership());
-        catalog.onChange(() -> idleTicks = 0);
-        catalog.start();
-        host.dropMessagesIf(envelope -> envelope.group() == 0 && world.isCatalogCutOff());
+        server.start(
+                engine,
+                this,
+                real -> new ObservedReplicas(world, host, real, this::watch),
+                !folder.isGivenUp() && !world.mishap.keepsDown(host.id()));
+        host.dropMessagesIf(
+                envelope ->
+                        (envelope.group() == 0 && world.isCatalogCutOff())
+                                || world.mishap.cutsOff(envelope));
         server.scheduler().every(TICK_MILLIS, this::tick);
+        hasStarted = true;
+    }
+
+    @Override
+    public boolean exists() {
+        try {
+            return !host.folder().list().isEmpty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A simulated process has one boot ID, so it restarts where a real one opens its log again. */
+    @Override
+    public NestedNode open(NestedNode.LogCheck check) {
+        if (hasOpenedLog || isEnding) {
+            restart();
+            throw new ConsensusError.Closed().asException();
+        }
+        hasOpenedLog = true;
+        try {
+            nested =
+                    NodeBoot.startNested(
+                            host, new OuterGate(host.transport(), world::observe), check);
+            return nested;
+        } catch (ConsensusException e) {
+            onFailure(e.error());
+            throw e;
+        }
+    }
+
+    @Override
+    public void setAside() throws IOException {
+        if (!folder.isHarmed()) {
+            host.fail("node " + host.id() + " gives up a log that no operator has replaced");
+        }
+        world.count("replaced logs");
+        world.onLoss(host.id());
+        folder.setAside();
+        restart();
     }
 
     boolean isUp() {
-        return catalog != null && !isEnding && !host.isDead();
+        return hasStarted && !isEnding && !host.isDead();
     }
 
     Catalog catalog() {
-        return catalog;
+        return server.catalog();
     }
 
-    Optional<SimulatedReplicas> replicas() {
-        return Optional.ofNullable(running).filter(all -> isUp()).map(Running::replicas);
+    Map<Integer, KvReplica> openReplicas() {
+        Map<Integer, KvReplica> open = new TreeMap<>();
+        if (isUp()) {
+            world.groups()
+                    .forEach(
+                            group ->
+                                    server.replica(group)
+                                            .ifPresent(replica -> open.put(group, replica)));
+        }
+        return open;
     }
 
-    Map<Integer, RunningReplica> openReplicas() {
-        return replicas().map(SimulatedReplicas::running).orElse(Map.of());
-    }
-
-    /** Whether all its groups' members would notice an old copy of its log. */
-    boolean isKnownToMembers() {
-        Running now = running;
-        return now != null
-                && world.groups().stream()
-                        .filter(group -> world.rules(group).isIntactAt(host.id()))
-                        .allMatch(group -> isInContact(now, group));
-    }
-
-    private boolean isInContact(Running now, int group) {
-        return now.replicas
-                .status(group)
-                .map(EngineStatus::membership)
-                .filter(world.rules(group)::hasMembers)
-                .filter(
-                        members ->
-                                members.members().stream()
-                                        .allMatch(member -> now.node.isUp(member.id())))
-                .isPresent();
+    /** Whether all other nodes would notice an old copy of its log. */
+    boolean isKnownToPeers() {
+        NestedNode node = nested;
+        return node != null
+                && isUp()
+                && world.nodes().stream()
+                        .allMatch(peer -> world.folder(peer).isGivenUp() || node.isUp(peer));
     }
 
     private void tick() {
+        if (!isEnding) {
+            world.advance(this);
+        }
         if (isEnding) {
             return;
         }
-        world.advance(this);
-        if (isEnding || folder.isGivenUp()) {
-            return;
-        }
-        try {
-            if (running == null) {
-                startIfNeeded();
-            } else {
-                poll(running);
+        if (folder.isUnmounted()) {
+            if (++ticks > UNMOUNTED_TICKS) {
+                restart();
             }
-        } catch (ConsensusException e) {
-            onFailure(e.error());
+        } else if (server.log().getLost()) {
+            replaceLog();
         }
-    }
-
-    private void startIfNeeded() {
-        if (!logNumber.isDone()
-                || !(folder.isUsed()
-                        || plan.known().stream().anyMatch(each -> each.involves(host.id())))) {
-            return;
-        }
-        NestedNode node =
-                NodeBoot.startNested(
-                        host,
-                        new OuterGate(host.transport(), world::observe),
-                        new NestedNode.LogCheck() {
-                            @Override
-                            public void accept(NestedNode.LogMark found) {}
-
-                            @Override
-                            public long number() {
-                                return logNumber();
-                            }
-                        });
-        folder.onUsed();
-        SimulatedReplicas replicas = new SimulatedReplicas(world, host, node, catalog);
-        running =
-                new Running(node, replicas, new ReplicaMover(node, plan, replicas, host::nanoTime));
-    }
-
-    /** A server blocks here. The simulated one starts again when it has the number. */
-    private long logNumber() {
-        if (logNumber.isCompletedExceptionally()) {
-            logNumber =
-                    catalog.change(
-                                    next ->
-                                            next.putLogs(
-                                                    host.id().value(),
-                                                    next.getLogsOrDefault(host.id().value(), 0)
-                                                            + 1))
-                            .thenApply(stored -> stored.getLogsOrThrow(host.id().value()))
-                            .toCompletableFuture();
-            throw NO_NUMBER.asException();
-        }
-        return logNumber.join();
-    }
-
-    private void poll(Running now) {
-        Optional<ConsensusError> failure =
-                now.node
-                        .failure()
-                        .or(
-                                () ->
-                                        openReplicas().values().stream()
-                                                .flatMap(
-                                                        replica ->
-                                                                replica.status().failure().stream())
-                                                .findFirst());
-        if (failure.isPresent()) {
-            onFailure(failure.get());
-            return;
-        }
-        if (idleTicks-- <= 0) {
-            hasWork = now.mover.poll();
-            idleTicks = hasWork ? 0 : IDLE_TICKS;
-        }
+        Optional.ofNullable(nested).flatMap(NestedNode::failure).ifPresent(this::onFailure);
         openReplicas().forEach(this::use);
+        if (!host.haveFaultsStopped()) {
+            world.clients(NamespaceRouter.DEFAULT).use(server.ofDefault(), host, random);
+        }
     }
 
-    private void use(int group, RunningReplica replica) {
+    private void replaceLog() {
+        int self = host.id().value();
+        if (!folder.isHarmed()) {
+            host.fail(
+                    "node "
+                            + self
+                            + " is stopped although its log is the newest: "
+                            + server.log().getProblem());
+        } else if (replacing.isDone()) {
+            replacing =
+                    catalog()
+                            .change(
+                                    next ->
+                                            new NamespaceEdits(world.reports())
+                                                    .replaceLog(next, self))
+                            .toCompletableFuture();
+        }
+    }
+
+    private void use(int group, KvReplica replica) {
+        EngineStatus status = replica.engine().status();
+        Optional<Clients> clients =
+                entry(group)
+                        .filter(
+                                entry ->
+                                        PortSharer.isInService(
+                                                entry, host.id(), status.membership()))
+                        .map(entry -> world.clients(entry.getName()));
         if (world.awaitsWrite(group)) {
-            replica.writeUnlessBusy();
+            clients.ifPresent(present -> present.write(replica, host, 0));
         }
         if (host.haveFaultsStopped()) {
             return;
         }
         if (random.chance(world.snapshotChance)) {
-            replica.takeSnapshot();
+            replica.engine().snapshot();
         }
-        if (random.chance(0.05)) {
-            folder.states.put(group, replica.flush());
+        if (server.states().get(group).getAsleep()) {
+            world.count("sleeps");
         }
-        if (entry(group).filter(Namespace::getReady).isPresent()) {
-            replica.serveClient(random);
+        clients.ifPresent(present -> present.use(replica, host, random));
+    }
+
+    /** Has the simulator judge why a replica fails, before the node starts it again. */
+    void watch(int group) {
+        server.replica(group)
+                .ifPresent(replica -> replica.stopSignal().stopped().thenAccept(this::onFailure));
+    }
+
+    /** Stops a replica for good, as a comparison of digests may. */
+    void diverge(int group) {
+        KvReplica replica = openReplicas().get(group);
+        Path files = replica.home().config().dataDirectory();
+        ConsensusError.Diverged why =
+                new ConsensusError.Diverged(1, Bytes.utf8("own"), Bytes.utf8("most"));
+        host.log("diverges in group " + group);
+        world.rules(group).onLoss(host.id());
+        try {
+            DurableFiles.deleteTree(files.resolveSibling(group + "-diverged"));
+            new DivergenceMark(files).set(why);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+        replica.stopSignal().raise(why);
     }
 
     /** A namespace in this node's copy of the catalog. */
     Optional<Namespace> entry(int group) {
-        return NamespaceWorld.entry(catalog.known(), group);
+        return NamespaceWorld.entry(catalog().known(), group);
     }
 
     private void onFailure(ConsensusError error) {
-        if (error instanceof ConsensusError.Amnesia && folder.isOutdated()) {
-            world.count("old copies noticed");
-            world.operator.stopFor(this, NodeFolder.Act.WIPE);
-        } else if (error instanceof ConsensusError.Amnesia) {
-            host.fail(
-                    "node "
-                            + host.id()
-                            + " is stopped although its log is the newest: "
-                            + error.message());
-        } else if (!error.equals(NO_NUMBER)) {
+        if (!isEnding
+                && !(error instanceof ConsensusError.Amnesia
+                        || error instanceof ConsensusError.Diverged)) {
             isEnding = true;
             host.stopFor(error);
         }
     }
 
     void restart() {
-        isEnding = true;
-        host.restart();
+        if (!isEnding) {
+            isEnding = true;
+            host.restart();
+        }
     }
 
     /** What keeps this node from resting with the planned replicas, and no others. */
     Stream<String> unmetGoals() {
-        Running now = running;
-        if (!isUp() || (now == null && folder.isUsed() && !folder.isGivenUp())) {
+        if (!isUp()) {
             return Stream.of("runs");
         }
         if (folder.isGivenUp()) {
             return Stream.of();
         }
-        Stream<String> ofGroups =
-                world.groups().stream()
-                        .flatMap(
-                                group ->
-                                        unmetGoal(group)
-                                                .map(
-                                                        goal ->
-                                                                goal
-                                                                        + " ("
-                                                                        + (now == null
-                                                                                ? "no log"
-                                                                                : now.mover
-                                                                                        .problem(
-                                                                                                group)
-                                                                                        .orElse(
-                                                                                                "no problem"))
-                                                                        + ")")
-                                                .stream());
-        return Stream.concat(ofGroups, hasWork ? Stream.of("has no work left") : Stream.of());
+        if (folder.isUnmounted() || server.log().getLost()) {
+            return Stream.of("has a log");
+        }
+        Map<Integer, ReplicaState> states = server.states();
+        return world.groups().stream()
+                .flatMap(group -> unmetGoal(group, states.get(group)).stream());
     }
 
-    private Optional<String> unmetGoal(int group) {
+    private Optional<String> unmetGoal(int group, @Nullable ReplicaState state) {
         List<NodeId> planned = world.plannedNodes(group);
-        RunningReplica replica = openReplicas().get(group);
+        String problem = state == null ? "" : " (" + state.getProblem() + ")";
         if (!planned.contains(host.id())) {
-            return replicas()
-                    .filter(all -> all.holding(group) != LocalReplicas.Holding.NOTHING)
-                    .map(
-                            all ->
-                                    "deletes the leftovers of group "
-                                            + group
-                                            + (replica == null ? "" : ": " + replica.explain()));
+            return Optional.ofNullable(state)
+                    .map(left -> "deletes the leftovers of group " + group + problem);
         }
-        if (replica == null) {
-            return Optional.of("opens group " + group);
+        KvReplica replica = openReplicas().get(group);
+        if (replica == null || state == null) {
+            return Optional.of("opens group " + group + problem);
         }
-        return replica.isAtRest(planned)
+        EngineStatus status = replica.engine().status();
+        if (!state.getAsleep()
+                || status.leader().filter(planned::contains).isEmpty()
+                || !status.membership()
+                        .members()
+                        .equals(planned.stream().map(NestedNode::voter).toList())) {
+            return Optional.of(
+                    "sleeps in group "
+                            + group
+                            + " on "
+                            + planned
+                            + ": "
+                            + replica.engine().explain()
+                            + "; voters "
+                            + status.membership().voters()
+                            + problem);
+        }
+        return world.clients(replica.home().users().namespace()).areStoredIn(replica)
                 ? Optional.empty()
-                : Optional.of(
-                        "sleeps in group " + group + " on " + planned + ": " + replica.explain());
+                : Optional.of("has all acknowledged writes of group " + group);
     }
 }

@@ -3,9 +3,13 @@ package io.quorate.simulation.namespaces;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.generation.EngineChange;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.server.replica.KvReplica;
 import io.quorate.simulation.namespaces.NodeFolder.Act;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +34,7 @@ final class NamespaceOperator {
 
     private final NamespaceWorld world;
     private final SimRandom random;
-    private final CatalogCommands commands;
+    final CatalogCommands commands;
     private final Map<NodeId, Act> due = new TreeMap<>();
     private CompletableFuture<?> changing = CompletableFuture.allOf();
     private @Nullable HostingNode changingAt;
@@ -89,7 +93,7 @@ final class NamespaceOperator {
                                                 || world.rules(other).survivesLossOf(node))) {
             stopFor(at, random.chance(0.5) ? Act.WIPE : Act.WIPE_LOG);
         } else {
-            at.replicas().orElseThrow().diverge(group);
+            at.diverge(group);
         }
     }
 
@@ -99,15 +103,22 @@ final class NamespaceOperator {
         if (world.catalog().getNamespacesCount() < CatalogCommands.NAMESPACES_MAX) {
             change(at, "creations", commands::create);
         } else if (drawn < 1) {
-            changeAny(at, "deletions", (catalog, entry) -> commands.delete(catalog, entry.build()));
+            changeAny(
+                    at,
+                    "deletions",
+                    (catalog, entry) -> commands.delete(catalog, entry.build(), false));
         } else if (drawn < 3) {
-            changeAny(at, "resizings", (catalog, entry) -> commands.resize(catalog, entry.build()));
+            changeAny(
+                    at,
+                    "resizings",
+                    (catalog, entry) ->
+                            commands.resize(catalog, entry.build(), commands.anySize()));
         } else if (drawn < 9) {
             changeAny(at, "plans", (catalog, entry) -> commands.moveAnywhere(entry));
         } else if (drawn < 11) {
             change(at, "rebalancings", catalog -> commands.rebalance(catalog, at.host.id()));
         } else if (drawn < 14) {
-            anyOf(List.copyOf(at.openReplicas().values())).ifPresent(RunningReplica::changeEngine);
+            anyOf(List.copyOf(at.openReplicas().values())).ifPresent(this::changeEngine);
         } else if (drawn < 15) {
             cutUntilMillis = now + random.exponential(CUT_MILLIS);
         } else if (drawn < 16) {
@@ -116,10 +127,16 @@ final class NamespaceOperator {
                             group ->
                                     world.rules(group).survivesLossOf(at.host.id())
                                             && !world.folder(at.host.id()).isOutdated())
-                    .ifPresent(group -> at.replicas().orElseThrow().diverge(group));
+                    .ifPresent(group -> at.diverge(group));
         } else {
             harmFolder(at);
         }
+    }
+
+    private void changeEngine(KvReplica replica) {
+        SwitchableEngine engine = replica.consensus().switchable().orElseThrow();
+        engine.changeEngine(EngineChange.to(engine.name().equals("raft") ? "paxos" : "raft"))
+                .thenRun(() -> world.count("engine changes"));
     }
 
     /** Changes some namespace; seldom one that is not ready, so that most get to serve. */
@@ -158,20 +175,26 @@ final class NamespaceOperator {
         NodeFolder folder = world.folder(node);
         Act act = anyOf(List.of(Act.values())).orElseThrow();
         if (act == Act.PUT_BACK
+                || act == Act.PUT_ALL_BACK
                 || act == Act.COPY
                 || (act == Act.GIVE_UP && world.nodes().stream().anyMatch(this::isGivenUp))) {
-            act = folder.hasCopy() ? Act.PUT_BACK : Act.COPY;
+            act =
+                    !folder.hasCopy()
+                            ? Act.COPY
+                            : random.chance(0.5) ? Act.PUT_BACK : Act.PUT_ALL_BACK;
         }
         boolean isHarmless =
                 world.groups().stream().allMatch(group -> world.rules(group).survivesLossOf(node));
-        // Only peers notice an old copy. So one with a group that needs no peer is left out.
+        // A peer that has lost its own log would accept an old copy, so sole replicas are left to
+        // Mishap.
         boolean isAllowed =
                 switch (act) {
-                    case COPY -> isHarmless && !folder.isOutdated();
-                    case PUT_BACK -> isHarmless && at.isKnownToMembers();
+                    case COPY -> isHarmless;
+                    case UNMOUNT -> true;
+                    case PUT_BACK, PUT_ALL_BACK -> isHarmless && at.isKnownToPeers();
                     case WIPE, WIPE_LOG, GIVE_UP -> isHarmless || random.chance(RECKLESS_SHARE);
                 };
-        if (isAllowed && folder.isUsed() && !folder.isGivenUp()) {
+        if (isAllowed && folder.isUsed() && !folder.isHarmed() && !folder.isUnmounted()) {
             stopFor(at, act);
         }
     }
@@ -183,13 +206,13 @@ final class NamespaceOperator {
     }
 
     /** Does to a node's folder what it was stopped for. */
-    void beforeBoot(SimHost host) {
+    void beforeBoot(SimHost host) throws IOException {
+        world.folder(host.id()).mount(host);
         Act act = due.remove(host.id());
         if (act != null) {
             world.count(act.name());
-            world.folder(host.id()).suffer(act, host);
-            if (act != Act.COPY) {
-                world.groups().forEach(group -> world.rules(group).onLoss(host.id()));
+            if (world.folder(host.id()).suffer(act, host)) {
+                world.onLoss(host.id());
             }
         }
     }
@@ -228,7 +251,7 @@ final class NamespaceOperator {
                     catalog -> {
                         catalog.build().getNamespacesList().stream()
                                 .filter(this::isRuined)
-                                .forEach(entry -> commands.delete(catalog, entry));
+                                .forEach(entry -> commands.delete(catalog, entry, true));
                         catalog.getNamespacesBuilderList()
                                 .forEach(entry -> commands.replan(entry, lastPlan(entry.build())));
                     });

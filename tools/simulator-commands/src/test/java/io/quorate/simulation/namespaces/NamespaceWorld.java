@@ -2,6 +2,9 @@ package io.quorate.simulation.namespaces;
 
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
+import io.quorate.admin.v1.NamespaceLog;
+import io.quorate.admin.v1.NamespaceNode;
+import io.quorate.admin.v1.NodeRoom;
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -9,16 +12,21 @@ import io.quorate.api.StateMachine;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.KvOperation;
+import io.quorate.kv.KvStore;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.catalog.CatalogProgram;
+import io.quorate.server.users.UsersProgram;
 import io.quorate.simulation.server.HostScheduler;
 import io.quorate.simulation.server.SimulatedServer;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +45,7 @@ import java.util.stream.Stream;
 final class NamespaceWorld implements SimServer {
 
     private static final KeptWindow WINDOW = new KeptWindow(10, 1 << 12);
-    private static final Programs PROGRAMS = Programs.of(new CatalogProgram());
+    private static final Programs PROGRAMS = Programs.of(new CatalogProgram(), new UsersProgram());
     private static final long SERVING_MILLIS_MAX = 20_000;
 
     /** What the world waits for. */
@@ -48,14 +56,19 @@ final class NamespaceWorld implements SimServer {
         SERVING_ALONE,
         /** All replicas are where the catalog wants them, and asleep; nothing else is left. */
         SETTLING,
+        /** The end of the {@link Mishap}, after which the world settles again. */
+        MISHAP,
         /** A write in each namespace, after which all is at rest again. */
         SERVING
     }
 
     final NamespaceOperator operator;
+    final Mishap mishap;
     final double snapshotChance;
     final boolean favoursSingleReplicas;
     private final SimRandom random;
+    private final Path directory;
+    private final Map<String, Clients> clients = new TreeMap<>();
     private final Map<NodeId, HostingNode> nodes = new TreeMap<>();
     private final Map<NodeId, NodeFolder> folders = new TreeMap<>();
     private final Map<Integer, GroupRules> rules = new TreeMap<>();
@@ -72,28 +85,39 @@ final class NamespaceWorld implements SimServer {
     private int movesAtRest;
     private SimHost lastHost;
 
-    NamespaceWorld(long seed) {
+    NamespaceWorld(long seed, Path directory) {
+        this.directory = directory;
         this.random = new SimRandom(seed).split("namespaces");
         this.operator = new NamespaceOperator(this, random.split("operator"));
+        this.mishap =
+                new Mishap(
+                        this,
+                        operator.commands,
+                        Mishap.Kind.values()[(int) (seed % Mishap.Kind.values().length)]);
         this.favoursSingleReplicas = seed % 4 == 3;
         this.movesAtRest = favoursSingleReplicas ? 2 : 1;
         this.snapshotChance = random.chance(0.5) ? 0.02 : 0;
     }
 
-    static VersionedStore newStore() {
-        return new VersionedStore(SimulatedServer.emptyStore(), WINDOW, PROGRAMS);
+    static VersionedStore versioned(KvStore store) {
+        return new VersionedStore(store, WINDOW, PROGRAMS);
     }
 
     @Override
     public Instance boot(SimHost host) {
         lastHost = host;
-        operator.beforeBoot(host);
+
         if (stage == Stage.SERVING) {
             enter(Stage.SETTLING);
         }
-        HostingNode node = new HostingNode(this, host);
-        nodes.put(host.id(), node);
-        return node;
+        try {
+            operator.beforeBoot(host);
+            HostingNode node = new HostingNode(this, host);
+            nodes.put(host.id(), node);
+            return node;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Called by each node, at short intervals. */
@@ -104,6 +128,10 @@ final class NamespaceWorld implements SimServer {
         } else if (stage == Stage.FAULTS) {
             enter(Stage.SERVING_ALONE);
             restart(node -> random.chance(0.5));
+        } else if (stage == Stage.MISHAP) {
+            if (mishap.advance(at)) {
+                enter(Stage.SETTLING);
+            }
         } else if (stage != Stage.SERVING_ALONE) {
             operator.tidy(at);
         } else if (unwritten().isEmpty()) {
@@ -133,7 +161,7 @@ final class NamespaceWorld implements SimServer {
     /** Brings the rules up to date with what the running nodes know. */
     void observe() {
         for (HostingNode node : nodes.values()) {
-            node.openReplicas().values().forEach(RunningReplica::showMembers);
+            node.openReplicas().forEach((group, replica) -> rules(group).observe(replica));
         }
         for (HostingNode node : nodes.values()) {
             if (node.isUp() && node.catalog().known().getRevision() > catalog.getRevision()) {
@@ -170,6 +198,9 @@ final class NamespaceWorld implements SimServer {
     }
 
     boolean awaitsWrite(int group) {
+        if (stage == Stage.MISHAP) {
+            return mishap.involves(group);
+        }
         return (stage == Stage.SERVING_ALONE || stage == Stage.SERVING)
                 && unwritten().contains(group);
     }
@@ -183,18 +214,18 @@ final class NamespaceWorld implements SimServer {
 
     private List<Integer> unwritten() {
         return catalog.getNamespacesList().stream()
-                .filter(Namespace::getReady)
+                .filter(entry -> entry.getReady() && !entry.getEnding())
                 .map(Namespace::getGroup)
                 .filter(group -> !written.contains(group) && canServe(group))
                 .toList();
     }
 
-    /** A node whose copy of the catalog lacks a namespace does not open it. */
+    /** A node whose copy of the catalog lags may not open a namespace, or not serve it. */
     private boolean canServe(int group) {
         return !rules(group).mayLackQuorum()
                 && nodes.values().stream()
                         .filter(node -> node.isUp() && rules(group).isIntactAt(node.host.id()))
-                        .allMatch(node -> node.entry(group).isPresent());
+                        .allMatch(node -> node.entry(group).equals(entry(catalog, group)));
     }
 
     @Override
@@ -202,6 +233,9 @@ final class NamespaceWorld implements SimServer {
         observe();
         if (stage.compareTo(Stage.SETTLING) < 0) {
             return Optional.of("the end of " + stage);
+        }
+        if (stage == Stage.MISHAP) {
+            return Optional.of(mishap.stepsLeft() + " steps of the mishap: " + unmetGoals());
         }
         List<String> goals = unmetGoals();
         if (!goals.isEmpty()) {
@@ -211,6 +245,10 @@ final class NamespaceWorld implements SimServer {
             movesAtRest--;
             operator.moveAtRest();
             return Optional.of("a move at rest");
+        }
+        if (mishap.stepsLeft() > 0) {
+            enter(Stage.MISHAP);
+            return Optional.of("a mishap");
         }
         if (stage == Stage.SETTLING) {
             enter(Stage.SERVING);
@@ -225,7 +263,11 @@ final class NamespaceWorld implements SimServer {
             goals.add("the operator has tidied up");
         }
         catalog.getNamespacesList().stream()
-                .filter(entry -> entry.getPhase() != Namespace.Phase.SETTLED || !entry.getReady())
+                .filter(
+                        entry ->
+                                entry.getPhase() != Namespace.Phase.SETTLED
+                                        || !entry.getReady()
+                                        || entry.getEnding())
                 .forEach(
                         entry ->
                                 goals.add(
@@ -266,7 +308,44 @@ final class NamespaceWorld implements SimServer {
     }
 
     NodeFolder folder(NodeId node) {
-        return folders.computeIfAbsent(node, absent -> new NodeFolder());
+        return folders.computeIfAbsent(
+                node, absent -> new NodeFolder(directory.resolve("node-" + node)));
+    }
+
+    Clients clients(String name) {
+        return clients.computeIfAbsent(name, absent -> new Clients(this, name));
+    }
+
+    /** Called when all replicas of a node are destroyed. */
+    void onLoss(NodeId node) {
+        rules.values().forEach(ofGroup -> ofGroup.onLoss(node));
+    }
+
+    /**
+     * The nodes as an operator's call sees them. It takes each for up that may return, which is the
+     * worst case.
+     */
+    List<NamespaceNode> reports() {
+        return nodes().stream().map(this::report).toList();
+    }
+
+    private NamespaceNode report(NodeId id) {
+        NamespaceLog log =
+                Optional.ofNullable(nodes.get(id))
+                        .filter(HostingNode::isUp)
+                        .map(node -> node.server.log())
+                        .orElse(NamespaceLog.getDefaultInstance());
+        return NamespaceNode.newBuilder()
+                .setNode(id.value())
+                .setUp(!folder(id).isGivenUp() && !mishap.keepsDown(id))
+                .setRoom(
+                        NodeRoom.newBuilder()
+                                .setZone("zone-" + id.value() % 3)
+                                .setHeapBytes(1 << 30)
+                                .addEngines("raft")
+                                .addEngines("paxos")
+                                .setLog(log))
+                .build();
     }
 
     /** How often something has happened, by its name. */
@@ -280,7 +359,7 @@ final class NamespaceWorld implements SimServer {
 
     @Override
     public StateMachine newMachine() {
-        return new KvStateMachine(newStore());
+        return new KvStateMachine(versioned(SimulatedServer.emptyStore()));
     }
 
     @Override

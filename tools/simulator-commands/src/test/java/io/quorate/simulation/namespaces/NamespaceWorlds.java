@@ -1,9 +1,14 @@
 package io.quorate.simulation.namespaces;
 
+import io.quorate.api.support.DurableFiles;
 import io.quorate.simulation.EngineChangeWorlds;
 import io.quorate.simulation.groups.GroupWorlds;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -23,6 +28,19 @@ public final class NamespaceWorlds {
 
     /** Runs a world, and keeps the last lines of its trace. */
     public static GroupWorlds.Run run(long seed, int traceLines) {
+        try {
+            Path directory = Files.createTempDirectory("namespaces");
+            try {
+                return run(seed, traceLines, directory);
+            } finally {
+                DurableFiles.deleteTree(directory);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static GroupWorlds.Run run(long seed, int traceLines, Path directory) {
         // Only the operator destroys data, and knows which losses a group survives.
         Set<Fault> faults =
                 EnumSet.complementOf(EnumSet.of(Fault.AMNESIA, Fault.DISGUISE, Fault.BIT_ROT));
@@ -36,7 +54,7 @@ public final class NamespaceWorlds {
                         .withFaults(faults)
                         .withTurmoil(Duration.ofSeconds(12))
                         .withOperationsPerSecond(1);
-        NamespaceWorld world = new NamespaceWorld(seed);
+        NamespaceWorld world = new NamespaceWorld(seed, directory);
         return new GroupWorlds.Run(
                 EngineChangeWorlds.ofServers(seed)
                         .withOptions(options)

@@ -16,7 +16,7 @@ public final class HostScheduler implements Scheduler, CallLoop {
     private final SimHost host;
     private final LongSupplier clockErrorMillis;
 
-    HostScheduler(SimHost host, LongSupplier clockErrorMillis) {
+    public HostScheduler(SimHost host, LongSupplier clockErrorMillis) {
         this.host = host;
         this.clockErrorMillis = clockErrorMillis;
     }

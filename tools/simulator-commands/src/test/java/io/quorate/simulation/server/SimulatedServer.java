@@ -1,5 +1,6 @@
 package io.quorate.simulation.server;
 
+import io.quorate.admin.access.AdminAccess;
 import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusEngine;
@@ -17,6 +18,7 @@ import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.ProgramListener;
+import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -26,6 +28,7 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.config.ClientAccess;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.disk.LocalDisk;
@@ -148,6 +151,11 @@ public final class SimulatedServer implements KvNode {
 
     /** A config without files, ports and credentials. */
     static NodeConfig config(SimHost host) {
+        return config(host, Path.of("unused"), DIGEST_INTERVAL);
+    }
+
+    /** A config without ports and credentials, whose stores are in memory. */
+    public static NodeConfig config(SimHost host, Path folder, long digestInterval) {
         EngineLimits limits = new EngineLimits(1 << 12, 256, 1 << 20, 256, TIMEOUT);
         return new NodeConfig(
                 DeploymentMode.REPLICATED,
@@ -156,24 +164,29 @@ public final class SimulatedServer implements KvNode {
                 host.nodes(),
                 "",
                 "",
-                "",
-                "",
+                "memory",
+                "memory",
                 Map.of(),
                 Map.of(),
-                null,
+                folder,
                 "",
                 Map.of(),
-                null,
+                new ClientAccess(
+                        Optional.empty(),
+                        FrontEndContext.ClientCertificates.REQUIRED,
+                        Optional.empty(),
+                        Optional.empty(),
+                        false),
                 true,
                 "",
                 false,
                 Map.of(),
-                null,
+                AdminAccess.CLOSED,
                 limits,
                 KvLimits.DEFAULT,
                 CallLimits.DEFAULT,
                 false,
-                DIGEST_INTERVAL);
+                digestInterval);
     }
 
     /** Hands a task to another thread, which is sometimes slow. */
