@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.api.NodeId;
-import io.quorate.cli.command.CommandRunner;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.Deadline;
 import io.quorate.kv.client.KvClientException;
@@ -103,7 +103,7 @@ final class ExitedNodes {
 
     /** Whether a server has rejected the call, which proves that it is running. */
     private static boolean isRefusal(RuntimeException failure) {
-        return CommandRunner.cause(failure) instanceof KvClientException refusal
+        return FutureFailure.of(failure) instanceof KvClientException refusal
                 && (refusal.isDenied() || refusal.isInvalid());
     }
 }

@@ -1,9 +1,9 @@
 package io.quorate.api;
 
+import io.quorate.api.support.FutureFailure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -61,7 +61,7 @@ final class TransferBeforeClose {
     }
 
     private static boolean isInvalid(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = FutureFailure.of(failure);
         return cause instanceof ConsensusException known
                 && known.error() instanceof ConsensusError.Invalid;
     }

@@ -1,6 +1,6 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.command.CommandRunner;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.cli.command.DaemonThreads;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.SharedTimeout;
@@ -120,7 +120,7 @@ final class StatusRound implements AutoCloseable {
         String reason = Failure.of(failure).reason(config, NodeRoute.parse(endpoint).endpoint());
         return nodes -> {
             nodes.failures().put(endpoint, reason);
-            if (CommandRunner.cause(failure) instanceof KvClientException refusal
+            if (FutureFailure.of(failure) instanceof KvClientException refusal
                     && !refusal.isUnanswered()) {
                 nodes.refusals().add(refusal);
             }

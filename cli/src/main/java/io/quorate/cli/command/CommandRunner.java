@@ -1,6 +1,7 @@
 package io.quorate.cli.command;
 
 import io.quorate.admin.json.Json;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.TypedText;
 import io.quorate.server.config.Similar;
 import java.io.PrintWriter;
@@ -14,7 +15,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IExecutionStrategy;
@@ -220,18 +220,9 @@ public final class CommandRunner {
         }
     }
 
-    /** A failure without the exceptions that futures wrap around it. */
-    public static Throwable cause(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
-    }
-
     /** The message of a failure, without the exceptions that futures wrap around it. */
     public static String message(Throwable failure) {
-        Throwable cause = cause(failure);
+        Throwable cause = FutureFailure.of(failure);
         if (cause instanceof FileSystemException file && file.getReason() == null) {
             return file.getFile() + ": " + reason(file);
         }

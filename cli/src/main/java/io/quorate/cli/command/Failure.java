@@ -3,6 +3,7 @@ package io.quorate.cli.command;
 import io.quorate.admin.json.Json;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.client.KvClientConfig;
@@ -37,7 +38,7 @@ public record Failure(int exit, String code, String message, boolean unanswered)
 
     /** Classifies an exception by its type and error code. */
     public static Failure of(Throwable thrown) {
-        Throwable cause = CommandRunner.cause(thrown);
+        Throwable cause = FutureFailure.of(thrown);
         String message = NETWORK_DETAIL.matcher(CommandRunner.message(cause)).replaceAll("");
         if (cause instanceof UsageException || isInvalid(cause)) {
             return usage(message);

@@ -1,6 +1,6 @@
 package io.quorate.cli.demo;
 
-import io.quorate.cli.command.CommandRunner;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.client.KvClientException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -120,7 +120,7 @@ public final class History {
                 add(Type.OK, this);
             } else {
                 add(
-                        CommandRunner.cause(failure) instanceof KvClientException
+                        FutureFailure.of(failure) instanceof KvClientException
                                 ? Type.FAIL
                                 : Type.INFO,
                         this);

@@ -1,6 +1,6 @@
 package io.quorate.cli.demo;
 
-import io.quorate.cli.command.CommandRunner;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.OutcomeUnknownException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -31,7 +31,7 @@ public final class Tally {
     /** Counts a failed operation, either as refused or as having an unknown outcome. */
     public void failed(long beganNanos, Throwable failure) {
         time(beganNanos);
-        Throwable cause = CommandRunner.cause(failure);
+        Throwable cause = FutureFailure.of(failure);
         (cause instanceof OutcomeUnknownException ? unknown : refused).incrementAndGet();
         lastFailure = String.valueOf(cause.getMessage());
     }

@@ -2,7 +2,7 @@ package io.quorate.cli.demo;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.cli.command.CommandRunner;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.client.KvClient;
@@ -92,7 +92,7 @@ final class WritesLoad implements Load {
             tally.acked(sent);
             return;
         }
-        if (CommandRunner.cause(failure) instanceof OutcomeUnknownException) {
+        if (FutureFailure.of(failure) instanceof OutcomeUnknownException) {
             mark(unknown, op);
         }
         tally.failed(sent, failure);

@@ -2,6 +2,7 @@ package io.quorate.admin.page;
 
 import com.google.common.collect.EvictingQueue;
 import io.quorate.admin.status.RecentHistory;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.v1.Past;
 import io.quorate.kv.v1.PastEvent;
 import io.quorate.kv.v1.PastSecond;
@@ -12,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -130,7 +130,7 @@ final class WatchedNode {
     /** Why the last poll failed; empty if it succeeded. */
     synchronized Optional<String> problem() {
         return Optional.ofNullable(failure)
-                .map(known -> known instanceof CompletionException ? known.getCause() : known)
+                .map(FutureFailure::of)
                 .map(known -> Objects.requireNonNullElse(known.getMessage(), known.toString()));
     }
 

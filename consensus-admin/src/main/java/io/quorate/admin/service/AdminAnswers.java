@@ -20,6 +20,7 @@ import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.group.Group;
@@ -123,7 +124,7 @@ public final class AdminAnswers {
      * unknown: the change may still take effect.
      */
     private static <A> CompletionStage<A> changeFailed(Throwable failure) {
-        Throwable cause = CallFailures.unwrap(failure);
+        Throwable cause = FutureFailure.of(failure);
         if (cause instanceof ConsensusException refusal) {
             ConsensusError error = refusal.error();
             if (error instanceof ConsensusError.StaleMembership) {

@@ -5,11 +5,11 @@ import io.quorate.admin.wire.ErrorCode;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -77,7 +77,7 @@ public final class CallFailures {
 
     /** The error to send for a failed call. */
     public CallFailure of(Throwable failure) {
-        Throwable cause = unwrap(failure);
+        Throwable cause = FutureFailure.of(failure);
         if (cause instanceof CallFailure mapped) {
             return mapped;
         }
@@ -86,12 +86,6 @@ public final class CallFailures {
         }
         LOG.error("a request failed unexpectedly", cause);
         return new CallFailure(ErrorCode.INTERNAL, "the node failed: " + cause);
-    }
-
-    /** The failure of a stage, without the exception in which a dependent stage wraps it. */
-    public static Throwable unwrap(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return failure instanceof CompletionException && cause != null ? cause : failure;
     }
 
     private ErrorDetail ofConsensus(ConsensusError error) {

@@ -5,6 +5,7 @@ import io.quorate.admin.wire.ErrorCode;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.group.Group;
@@ -40,7 +41,7 @@ final class PromptOperations implements Operations {
                 .exceptionallyCompose(
                         failure ->
                                 CompletableFuture.failedStage(
-                                        CallFailures.unwrap(failure) instanceof TimeoutException
+                                        FutureFailure.of(failure) instanceof TimeoutException
                                                 ? noLeader()
                                                 : failure));
     }

@@ -7,10 +7,10 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.support.OpenResults;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -100,7 +100,7 @@ final class MembershipConfirmation {
      * group's, which keeps growing across generations.
      */
     private Throwable translate(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = FutureFailure.of(failure);
         if (cause instanceof ConsensusException known
                 && known.error() instanceof ConsensusError.StaleMembership stale) {
             long versions = running.generation().versions();

@@ -7,12 +7,12 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
+import io.quorate.api.support.FutureFailure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -186,10 +186,7 @@ final class MemberChanges {
                 .changeMembership(change)
                 .whenComplete(
                         (changed, failure) -> {
-                            Throwable cause =
-                                    failure instanceof CompletionException
-                                            ? failure.getCause()
-                                            : failure;
+                            Throwable cause = failure == null ? null : FutureFailure.of(failure);
                             if (cause instanceof ConsensusException known
                                     && (known.error() instanceof ConsensusError.Invalid
                                             || known.error()

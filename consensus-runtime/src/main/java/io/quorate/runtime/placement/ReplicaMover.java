@@ -2,6 +2,7 @@ package io.quorate.runtime.placement;
 
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.placement.Assignment.Phase;
 import io.quorate.runtime.placement.LocalReplicas.Holding;
@@ -11,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -145,11 +145,7 @@ public final class ReplicaMover {
         }
         progress.problem =
                 Optional.ofNullable(failure)
-                        .map(
-                                wrapped ->
-                                        wrapped instanceof CompletionException
-                                                ? wrapped.getCause()
-                                                : wrapped)
+                        .map(FutureFailure::of)
                         .map(
                                 cause ->
                                         Objects.requireNonNullElse(

@@ -1,6 +1,7 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvConnection;

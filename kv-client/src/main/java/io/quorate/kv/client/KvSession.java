@@ -1,6 +1,7 @@
 package io.quorate.kv.client;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvOperation;

@@ -3,6 +3,7 @@ package io.quorate.kv.client;
 import static io.quorate.kv.client.Requests.freshness;
 
 import io.quorate.api.ReadMode;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.Backoff;

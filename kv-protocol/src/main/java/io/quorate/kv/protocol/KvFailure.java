@@ -1,8 +1,8 @@
 package io.quorate.kv.protocol;
 
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.v1.ErrorDetail;
-import java.util.concurrent.CompletionException;
 
 /** Why a call failed: the error that the node sent, or the reason why no answer came. */
 public final class KvFailure extends RuntimeException {
@@ -70,10 +70,7 @@ public final class KvFailure extends RuntimeException {
      * an unknown outcome.
      */
     public static KvFailure of(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+        Throwable cause = FutureFailure.of(failure);
         return cause instanceof KvFailure known
                 ? known
                 : silence(KvErrorCode.INTERNAL, cause.toString(), true);

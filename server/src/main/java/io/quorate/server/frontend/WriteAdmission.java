@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineLimits;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -84,7 +85,7 @@ final class WriteAdmission {
                 .exceptionallyCompose(
                         failure ->
                                 CompletableFuture.failedStage(
-                                        Failures.unwrap(failure) instanceof ConsensusException
+                                        FutureFailure.of(failure) instanceof ConsensusException
                                                 ? REFUSALS.of(failure)
                                                 : failure));
     }

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvError;
@@ -165,12 +166,12 @@ public final class BatchWrites {
 
     /** A session that has run a merged write rejects its retry as acknowledged. */
     private KvOutcome.Replied replyToRetry(SessionCall call, Throwable failure) {
-        if (Failures.unwrap(failure) instanceof KvException rejected
+        if (FutureFailure.of(failure) instanceof KvException rejected
                 && rejected.error() instanceof KvError.BadSequence bad
                 && bad.acknowledged() == call.sequence()) {
             return replica.recentReply(call).orElseThrow(() -> KvFailure.answer(REPLY_LOST));
         }
-        throw new CompletionException(Failures.unwrap(failure));
+        throw new CompletionException(FutureFailure.of(failure));
     }
 
     /**
@@ -244,7 +245,7 @@ public final class BatchWrites {
     /** A full disk refuses an entry if any of its writes adds data. The others may still run. */
     private CompletionStage<Void> separateIfDiskIsFull(List<Write> writes, Throwable failure) {
         return writes.size() > 1
-                        && Failures.unwrap(failure) instanceof ConsensusException refused
+                        && FutureFailure.of(failure) instanceof ConsensusException refused
                         && refused.error() instanceof ConsensusError.DiskFull
                 ? proposeEachAlone(writes)
                 : CompletableFuture.failedStage(failure);

@@ -2,6 +2,7 @@ package io.quorate.server.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
@@ -142,7 +143,7 @@ final class ExpiryReads {
         return reader.read(mode, () -> query.apply(clock.getAsLong()))
                 .exceptionallyCompose(
                         failure -> {
-                            if (!(Failures.unwrap(failure) instanceof OverdueException overdue)) {
+                            if (!(FutureFailure.of(failure) instanceof OverdueException overdue)) {
                                 return CompletableFuture.failedStage(failure);
                             }
                             return awaitTimeTick(mode, overdue)

@@ -3,6 +3,7 @@ package io.quorate.server.kv;
 import io.quorate.admin.service.CallFailures;
 import io.quorate.admin.wire.CallFailure;
 import io.quorate.api.Member;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvException;
 import io.quorate.kv.OutcomeUnknownException;
@@ -37,13 +38,8 @@ public final class Failures {
 
     /** The error to send to the client for a failed call. */
     public KvFailure of(Throwable failure) {
-        Throwable cause = unwrap(failure);
+        Throwable cause = FutureFailure.of(failure);
         return cause instanceof KvFailure mapped ? mapped : KvFailure.answer(detail(cause));
-    }
-
-    /** The failure of a stage, without the exception in which a dependent stage wraps it. */
-    public static Throwable unwrap(Throwable failure) {
-        return CallFailures.unwrap(failure);
     }
 
     private ErrorDetail detail(Throwable cause) {

@@ -3,6 +3,7 @@ package io.quorate.server.kv;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.ReadMode;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvChange;
@@ -233,7 +234,7 @@ final class Watch implements KvStream {
     }
 
     private static boolean isTransient(Throwable failure) {
-        if (!(Failures.unwrap(failure) instanceof ConsensusException refusal)) {
+        if (!(FutureFailure.of(failure) instanceof ConsensusException refusal)) {
             return false;
         }
         ConsensusError error = refusal.error();

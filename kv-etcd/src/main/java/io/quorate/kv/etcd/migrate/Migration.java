@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd.migrate;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.etcd.store.EtcdException;
@@ -16,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 
 /**
  * Fills an empty cluster with a {@link Copy} of a {@link Source}. If the source fails or the
@@ -149,8 +149,7 @@ final class Migration {
     }
 
     private RuntimeException afterClusterFailure(RuntimeException e, StoreImport store, Copy copy) {
-        Throwable cause =
-                e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+        Throwable cause = FutureFailure.of(e);
         if (target.isInvalid(cause)) {
             store.abort();
             return failure(

@@ -5,6 +5,7 @@ import io.quorate.admin.v1.Policy;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.api.Bytes;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.auth.RoleEdits;
 import io.quorate.kv.etcd.auth.UserEdits;
@@ -53,7 +54,6 @@ import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -246,7 +246,7 @@ final class AuthMethods {
     /** A node's failure with the given code is the client's mistake. */
     private static EtcdException error(
             Throwable failure, String code, Function<ErrorDetail, EtcdException> mistake) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = FutureFailure.of(failure);
         return cause instanceof KvFailure refused && refused.detail().getCode().equals(code)
                 ? mistake.apply(refused.detail())
                 : EtcdException.of(failure);

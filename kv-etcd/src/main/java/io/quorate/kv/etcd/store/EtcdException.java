@@ -1,8 +1,8 @@
 package io.quorate.kv.etcd.store;
 
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
-import java.util.concurrent.CompletionException;
 
 /**
  * An error in the form that etcd's clients expect. They compare its text, so the text is part of
@@ -74,10 +74,7 @@ public final class EtcdException extends RuntimeException {
      * an internal error.
      */
     public static EtcdException of(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+        Throwable cause = FutureFailure.of(failure);
         if (cause instanceof KvFailure ofNode) {
             return Errors.of(ofNode.detail());
         }

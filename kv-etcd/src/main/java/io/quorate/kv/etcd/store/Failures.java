@@ -1,6 +1,6 @@
 package io.quorate.kv.etcd.store;
 
-import java.util.concurrent.CompletionException;
+import io.quorate.api.support.FutureFailure;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,7 +20,7 @@ public final class Failures {
     public static <T> BiConsumer<T, @Nullable Throwable> reporting(
             BiConsumer<T, @Nullable Throwable> action) {
         return (value, failure) -> {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            Throwable cause = failure == null ? null : FutureFailure.of(failure);
             if (cause instanceof Error error) {
                 report(error);
             }

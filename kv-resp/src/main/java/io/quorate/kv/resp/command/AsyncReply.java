@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.resp.batch.Job;
@@ -11,7 +12,6 @@ import io.quorate.kv.resp.program.wire.Text;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -59,9 +59,7 @@ final class AsyncReply {
     }
 
     static RespError errorOf(Throwable failure) {
-        if (failure instanceof CompletionException && failure.getCause() != null) {
-            return errorOf(failure.getCause());
-        } else if (failure instanceof RespError error) {
+        if (FutureFailure.of(failure) instanceof RespError error) {
             return error;
         }
         ErrorDetail why = KvFailure.of(failure).detail();

@@ -12,6 +12,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.Settings;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
@@ -27,7 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -230,7 +230,7 @@ final class ChangingEngines implements EngineExtension {
     }
 
     private void onCompleted(SimProcess at, @Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = failure == null ? null : FutureFailure.of(failure);
         if (cause == null) {
             changes.count("changed");
         } else if (cause instanceof ConsensusException known) {

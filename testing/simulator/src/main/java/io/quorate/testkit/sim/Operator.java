@@ -7,9 +7,9 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.support.FutureFailure;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -177,7 +177,7 @@ final class Operator {
     }
 
     private void ended(Metric done, SimProcess at, @Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = failure == null ? null : FutureFailure.of(failure);
         if (cause == null) {
             world.stats.count(done);
         } else if (!(cause instanceof ConsensusException)) {

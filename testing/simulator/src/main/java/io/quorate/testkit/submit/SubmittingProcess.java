@@ -7,12 +7,12 @@ import io.quorate.api.Membership;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.StateMachine;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -94,16 +94,13 @@ final class SubmittingProcess implements SimServer.Instance {
                             if (failure == null) {
                                 requests.onResult(request, result);
                                 isSatisfied |= isLast;
-                            } else if (causeOf(failure) instanceof ConsensusException known) {
+                            } else if (FutureFailure.of(failure)
+                                    instanceof ConsensusException known) {
                                 requests.onError(request, known.error());
                             } else {
                                 host.fail("request " + request.number() + " fails with " + failure);
                             }
                         });
-    }
-
-    private static @Nullable Throwable causeOf(Throwable failure) {
-        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
     private void read() {

@@ -1,6 +1,7 @@
 package io.quorate.bench.counter;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.bench.cluster.Audit;
 import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.cluster.ServerCluster;
@@ -130,7 +131,7 @@ final class CounterBenchmark {
      * a bug, and aborts the load.
      */
     private Outcome failed(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = FutureFailure.of(failure);
         if (cause instanceof KvClientException) {
             progress.accept("an increment was refused: " + cause.getMessage());
         } else if (!(cause instanceof OutcomeUnknownException)) {

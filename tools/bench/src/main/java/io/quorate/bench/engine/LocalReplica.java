@@ -13,11 +13,11 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.bench.cluster.NodeStatus;
 import io.quorate.bench.load.Outcome;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** A replica in this JVM. */
 record LocalReplica(NodeId id, io.quorate.api.Replica replica) implements Replica {
@@ -84,7 +84,7 @@ record LocalReplica(NodeId id, io.quorate.api.Replica replica) implements Replic
     }
 
     static Outcome outcome(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = FutureFailure.of(failure);
         return cause instanceof ConsensusException e
                         && e.error() instanceof ConsensusError.Overloaded
                 ? Outcome.refused(failure.toString())

@@ -1,9 +1,9 @@
 package io.quorate.bench.load;
 
+import io.quorate.api.support.FutureFailure;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.kv.OutcomeUnknownException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** The result of one operation. The message of a failed operation is the reason. */
 public record Outcome(Status status, String message) {
@@ -35,7 +35,7 @@ public record Outcome(Status status, String message) {
 
     /** The outcome of a call of the key-value client that failed. */
     public static Outcome ofFailure(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = FutureFailure.of(failure);
         String reason = CommandRunner.message(failure);
         return cause instanceof OutcomeUnknownException ? unknown(reason) : refused(reason);
     }
