@@ -2,9 +2,9 @@ package io.quorate.admin.wire;
 
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.support.Reloadable;
+import io.quorate.api.support.TlsVersions;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,9 +20,6 @@ import javax.net.ssl.SSLEngine;
  * @param trust the authorities that sign the other side's certificates
  */
 public record TlsFiles(Optional<Path> certificate, Optional<Path> key, Optional<Path> trust) {
-
-    /** The versions of TLS that both sides allow. */
-    public static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
     /**
      * Reads the files into a value that the caller can reload. A reload accepts a new certificate
@@ -63,7 +60,7 @@ public record TlsFiles(Optional<Path> certificate, Optional<Path> key, Optional<
         return () -> {
             SSLEngine engine = context.createSSLEngine();
             engine.setUseClientMode(false);
-            engine.setEnabledProtocols(PROTOCOLS.toArray(String[]::new));
+            engine.setEnabledProtocols(TlsVersions.names());
             if (trust.isPresent() && needsCertificate) {
                 engine.setNeedClientAuth(true);
             } else {

@@ -15,14 +15,7 @@ import java.util.Optional;
 /** Waits for a learner to catch up with the leader. */
 final class CatchUp {
 
-    /**
-     * The largest lag, in log positions, at which a member counts as caught up. During the
-     * membership change that follows, the engine itself waits for an even smaller lag.
-     */
-    private static final long LAG_MAX = 1_000;
-
     private static final long PAUSE_MILLIS = 250;
-    private static final long SILENT_MILLIS = 2_000;
 
     private static final Duration SLOW_ANSWER_TIMEOUT = Duration.ofSeconds(15);
 
@@ -91,16 +84,20 @@ final class CatchUp {
                 members.membership()
                         .member(node)
                         .orElseThrow(() -> new UsageException("node " + node + " is not a member"));
-        Optional<Long> lag = members.lag(node);
+        ClusterMembers.Progress progress = members.progress().get(node);
         return member.isVoter()
-                || (isInContact(members, node) && lag.isPresent() && lag.get() <= LAG_MAX);
+                || (progress != null
+                        && ContactWatch.hasCaughtUp(
+                                progress.sinceContactMillis(),
+                                progress.matched(),
+                                members.decided()));
     }
 
     /** Whether a node is the leader, or has recently answered the leader. */
     static boolean isInContact(ClusterMembers members, NodeId node) {
         return node.equals(members.node())
                 || sinceContactMillis(members, node)
-                        .filter(age -> age <= SILENT_MILLIS)
+                        .filter(age -> !ContactWatch.isSilent(age))
                         .isPresent();
     }
 
@@ -118,7 +115,7 @@ final class CatchUp {
             if (hasAnswered(contact, members, node)) {
                 return true;
             }
-            if (contact.watched().toMillis() > SILENT_MILLIS && !serves(admin, members, node)) {
+            if (contact.isOverdue() && !serves(admin, members, node)) {
                 return false;
             }
         } while (deadline.pause(PAUSE_MILLIS));
@@ -157,7 +154,7 @@ final class CatchUp {
         return sinceContactMillis(members, node)
                 .map(
                         age ->
-                                age > SILENT_MILLIS
+                                ContactWatch.isSilent(age)
                                         ? "; the last contact was " + age / 1_000 + " s ago"
                                         : "")
                 .orElse("; the leader has had no contact with it yet: is it running?");

@@ -19,6 +19,7 @@ import io.quorate.admin.wire.TlsFiles;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.HostPort;
+import io.quorate.api.support.TlsVersions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -137,7 +138,7 @@ final class PortServer implements AutoCloseable {
                         settings.tls().flatMap(TlsFiles::trust).isPresent()
                                 ? asked
                                 : ClientAuth.NONE,
-                        TlsFiles.PROTOCOLS.toArray(String[]::new),
+                        TlsVersions.names(),
                         /* startTls= */ false));
     }
 

@@ -30,12 +30,6 @@ final class Administration implements GroupAdmin {
     /** How long a change of the members is repeated while other changes get in its way. */
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** A learner with a smaller lag counts as caught up. The engine then waits for the rest. */
-    private static final long LAG_MAX = 1_000;
-
-    /** A member that has not answered its leader for this long counts as stopped. */
-    private static final Duration SILENCE = Duration.ofSeconds(3);
-
     /** The pause between two attempts of {@link Polls}. */
     private static final Duration POLL_PERIOD = Duration.ofMillis(100);
 
@@ -131,12 +125,7 @@ final class Administration implements GroupAdmin {
                                                                 + " runs and has its data; to replace it, stop it first");
                                             }
                                             return Optional.of(view)
-                                                    .filter(
-                                                            any ->
-                                                                    contact.watched()
-                                                                                    .compareTo(
-                                                                                            SILENCE)
-                                                                            >= 0);
+                                                    .filter(any -> contact.isOverdue());
                                         }),
                 () -> timeout(CHANGE_TIMEOUT, "the leader does not answer"));
     }
@@ -174,8 +163,12 @@ final class Administration implements GroupAdmin {
     private static boolean hasCaughtUp(GroupView view, NodeId node, ContactWatch contact) {
         return hasAnswered(contact, view, node)
                 && view.peer(node)
-                        .filter(peer -> peer.sinceContactMillis() < SILENCE.toMillis())
-                        .filter(peer -> peer.matched() >= Math.max(0, view.decided() - LAG_MAX))
+                        .filter(
+                                peer ->
+                                        ContactWatch.hasCaughtUp(
+                                                peer.sinceContactMillis(),
+                                                peer.matched(),
+                                                view.decided()))
                         .isPresent();
     }
 

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Tells from a leader's reports whether a member has answered it since this watch began. Internal.
+ * Tells from a leader's reports whether a member has answered it since this watch began, is silent,
+ * or has caught up. Internal.
  *
  * <p>A leader counts the age of a contact in ticks, which it misses while it is paused. So the
  * watch too counts only time in which reports kept coming: at most one period for each.
@@ -12,6 +13,14 @@ import java.util.function.LongSupplier;
 public final class ContactWatch {
     /** A contact may be this much older than the leader reports, even without a pause. */
     private static final long MARGIN_MILLIS = 500;
+
+    /** A member that has not answered its leader for this long counts as stopped. */
+    private static final long SILENCE_MILLIS = 3_000;
+
+    /**
+     * The largest lag, in positions, of a member that has caught up. The engine awaits the rest.
+     */
+    private static final long LAG_MAX = 1_000;
 
     private final LongSupplier nanoTime;
     private final long periodNanos;
@@ -39,8 +48,22 @@ public final class ContactWatch {
         return ageMillis >= 0 && ageMillis + MARGIN_MILLIS < watched.toMillis();
     }
 
-    /** The time that has counted up to the last report. */
-    public synchronized Duration watched() {
-        return watched;
+    /** Whether a member that runs would have answered between the beginning and the last report. */
+    public synchronized boolean isOverdue() {
+        return isSilent(watched.toMillis());
+    }
+
+    /** Whether a member counts as stopped, by the age of its last contact; negative for none. */
+    public static boolean isSilent(long ageMillis) {
+        return ageMillis < 0 || ageMillis >= SILENCE_MILLIS;
+    }
+
+    /**
+     * Whether a learner may become a voter.
+     *
+     * @param matched the last position that it has; negative if the leader does not know it
+     */
+    public static boolean hasCaughtUp(long ageMillis, long matched, long decided) {
+        return !isSilent(ageMillis) && matched >= Math.max(0, decided - LAG_MAX);
     }
 }

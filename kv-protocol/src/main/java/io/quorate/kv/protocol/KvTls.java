@@ -5,6 +5,7 @@ import io.quorate.admin.wire.TlsFiles;
 import io.quorate.api.HostPort;
 import io.quorate.api.PemFiles;
 import io.quorate.api.support.Reloadable;
+import io.quorate.api.support.TlsVersions;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -167,7 +168,7 @@ public record KvTls(
             SSLEngine engine = context.createSSLEngine(node.host(), node.port());
             engine.setUseClientMode(true);
             SSLParameters parameters = engine.getSSLParameters();
-            parameters.setProtocols(TlsFiles.PROTOCOLS.toArray(String[]::new));
+            parameters.setProtocols(TlsVersions.names());
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             engine.setSSLParameters(parameters);
             return engine;

@@ -11,6 +11,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.quorate.api.CertificateIdentity;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.support.TlsVersions;
 import io.quorate.transport.net.TlsFiles;
 import io.quorate.transport.net.TlsMaterial;
 import io.quorate.transport.net.TlsReload;
@@ -78,7 +79,7 @@ final class Tls {
                     GrpcSslContexts.configure(SslContextBuilder.forServer(keys))
                             .trustManager(trust)
                             .clientAuth(ClientAuth.REQUIRE)
-                            .protocols("TLSv1.3", "TLSv1.2")
+                            .protocols(TlsVersions.names())
                             .build();
         } catch (SSLException | GeneralSecurityException e) {
             throw new ConsensusError.Invalid("TLS cannot be set up: " + e.getMessage())
@@ -95,7 +96,7 @@ final class Tls {
                 GrpcSslContexts.configure(SslContextBuilder.forClient())
                         .keyManager(keys)
                         .trustManager(trust)
-                        .protocols("TLSv1.3", "TLSv1.2")
+                        .protocols(TlsVersions.names())
                         .build());
     }
 

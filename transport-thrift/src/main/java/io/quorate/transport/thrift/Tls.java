@@ -4,6 +4,7 @@ import io.quorate.api.CertificateIdentity;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.HostPort;
 import io.quorate.api.support.TlsKeys;
+import io.quorate.api.support.TlsVersions;
 import io.quorate.transport.net.TlsFiles;
 import io.quorate.transport.net.TlsMaterial;
 import io.quorate.transport.net.TlsReload;
@@ -27,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * other's certificate was issued for the node that it claims to be.
  */
 final class Tls {
-
-    private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
     /** For ALPN. Without h2, gRPC hangs up before {@link GrpcPeer} can recognize it. */
     private static final String[] APPLICATION_PROTOCOLS = {"quorate-thrift", "h2"};
@@ -55,7 +54,7 @@ final class Tls {
         SSLSocket socket = layer(connected, address.host(), address.port());
         socket.setUseClientMode(true);
         SSLParameters parameters = socket.getSSLParameters();
-        parameters.setProtocols(PROTOCOLS);
+        parameters.setProtocols(TlsVersions.names());
         parameters.setApplicationProtocols(APPLICATION_PROTOCOLS);
         if (checksHostName) {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -70,7 +69,7 @@ final class Tls {
                 layer(accepted, accepted.getInetAddress().getHostAddress(), accepted.getPort());
         socket.setUseClientMode(false);
         SSLParameters parameters = socket.getSSLParameters();
-        parameters.setProtocols(PROTOCOLS);
+        parameters.setProtocols(TlsVersions.names());
         parameters.setApplicationProtocols(APPLICATION_PROTOCOLS);
         parameters.setNeedClientAuth(true);
         socket.setSSLParameters(parameters);

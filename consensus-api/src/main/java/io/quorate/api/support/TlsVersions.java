@@ -1,0 +1,12 @@
+package io.quorate.api.support;
+
+/** The versions of TLS that peers, client ports and admin ports accept. Internal. */
+public final class TlsVersions {
+
+    private TlsVersions() {}
+
+    /** Their names in the JDK, the preferred one first. */
+    public static String[] names() {
+        return new String[] {"TLSv1.3", "TLSv1.2"};
+    }
+}
