@@ -23,29 +23,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which calls of Quorate's own protocol go to the audit log, and records them. */
 public final class CallAudit {
-
-    /** Changes of users are recorded where they are made, for all protocols. */
-    private static final Set<KvMethod<?, ?>> ADMINISTRATION =
-            Set.of(
-                    KvMethod.CHANGE_MEMBERS,
-                    KvMethod.TRANSFER_LEADERSHIP,
-                    KvMethod.CHANGE_ENGINE,
-                    KvMethod.TAKE_SNAPSHOT,
-                    KvMethod.BACKUP,
-                    KvMethod.FOUND,
-                    KvMethod.CREATE_NAMESPACE,
-                    KvMethod.UPDATE_NAMESPACE,
-                    KvMethod.DELETE_NAMESPACE,
-                    KvMethod.START_MOVES,
-                    KvMethod.SET_FAULT,
-                    KvMethod.STATE);
 
     /** A transaction that deletes more ranges counts as large, without a look at them. */
     private static final int COUNTED_RANGES_MAX = 16;
@@ -80,7 +63,7 @@ public final class CallAudit {
                     || (write.hasCommit()
                             && !mutations(write, Mutation.Kind.DELETE_RANGE).isEmpty());
         }
-        return ADMINISTRATION.contains(method);
+        return MethodRules.of(method).audit() == MethodRules.Audit.AUDITED;
     }
 
     /** Records a call that it {@link #concerns}, once that has ended, or its stream has begun. */

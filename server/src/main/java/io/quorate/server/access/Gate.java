@@ -23,13 +23,10 @@ import io.quorate.server.users.Callers;
 import io.quorate.server.users.CurrentUsers;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,12 +39,6 @@ public final class Gate {
     /** The reason for denying a call from a node of another history. */
     private static final String OTHER_HISTORY =
             "the node at this address belongs to another history than the calling node; check the addresses";
-
-    /** All administration but that of users acts on what the namespaces share. */
-    private static final Set<KvMethod<?, ?>> OF_OPERATORS =
-            Stream.concat(KvMethod.administration().stream(), Stream.of(KvMethod.SET_FAULT))
-                    .filter(method -> !UserMethods.METHODS.contains(method))
-                    .collect(Collectors.toUnmodifiableSet());
 
     private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
 
@@ -186,7 +177,7 @@ public final class Gate {
 
     private Optional<Denial> byRights(
             KvCaller caller, Rights rights, KvMethod<?, ?> method, Message request) {
-        if (OF_OPERATORS.contains(method) && !rights.isOperator()) {
+        if (MethodRules.of(method).scope() == MethodRules.Scope.CLUSTER && !rights.isOperator()) {
             return lacking(rights, method.needs(), method.name())
                     .or(
                             () ->

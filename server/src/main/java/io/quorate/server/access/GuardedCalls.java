@@ -20,7 +20,6 @@ import io.quorate.kv.v1.TopRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -31,20 +30,6 @@ import java.util.function.Supplier;
  */
 record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService target)
         implements KvService {
-
-    private static final Set<KvMethod<?, ?>> NEED_QUORUM =
-            Set.of(
-                    KvMethod.WRITE,
-                    KvMethod.GET_USERS,
-                    KvMethod.SET_USERS,
-                    KvMethod.CHANGE_MEMBERS,
-                    KvMethod.TRANSFER_LEADERSHIP,
-                    KvMethod.CHANGE_ENGINE,
-                    KvMethod.CREATE_NAMESPACE,
-                    KvMethod.UPDATE_NAMESPACE,
-                    KvMethod.DELETE_NAMESPACE,
-                    KvMethod.PLAN_MOVES,
-                    KvMethod.START_MOVES);
 
     @Override
     public <Q extends Message, A extends Message> CompletionStage<A> call(
@@ -78,7 +63,7 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
         } else if (request instanceof ListColumnFamiliesRequest list) {
             freshness = list.getFreshness();
         } else {
-            return NEED_QUORUM.contains(method);
+            return MethodRules.of(method).need() == MethodRules.Need.QUORUM;
         }
         return freshness.getKind() != Freshness.Kind.STALE;
     }
@@ -96,7 +81,7 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
             return (CompletionStage<A>)
                     target.call(KvMethod.TOP, top.toBuilder().setWithKeys(false).build());
         }
-        if (UserMethods.METHODS.contains(method)) {
+        if (MethodRules.of(method).scope() == MethodRules.Scope.USERS) {
             return (CompletionStage<A>)
                     new UserMethods(gate.access(), gate.namespace(), caller, requester(rights))
                             .call(request);

@@ -8,21 +8,16 @@ import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.UserEditor;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Serves the calls of Quorate's own protocol that read and change users, to one caller. */
 record UserMethods(
         AccessControl access, Optional<String> namespace, KvCaller caller, Requester who) {
-
-    static final Set<KvMethod<?, ?>> METHODS =
-            Set.of(KvMethod.GET_USERS, KvMethod.SET_USERS, KvMethod.LOGIN);
 
     CompletionStage<? extends Message> call(Message request) {
         if (request instanceof LoginRequest login) {

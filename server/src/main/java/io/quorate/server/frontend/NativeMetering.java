@@ -8,17 +8,13 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.server.access.Gate;
+import io.quorate.server.access.MethodRules;
 import io.quorate.server.meter.MeteredCalls;
 import io.quorate.server.meter.Meters;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Decides which calls of the native protocol are requests of clients, and meters those. */
 public final class NativeMetering {
-
-    /** What nodes ask each other, and what looks at the meters. */
-    private static final Set<KvMethod<?, ?>> UNMETERED =
-            Set.of(KvMethod.STATUS, KvMethod.DIGESTS, KvMethod.STATE, KvMethod.TOP);
 
     private final Meters meters;
     private final Gate gate;
@@ -26,6 +22,10 @@ public final class NativeMetering {
     public NativeMetering(Meters meters, Gate gate) {
         this.meters = meters;
         this.gate = gate;
+    }
+
+    private static boolean isUnmetered(KvMethod<?, ?> method) {
+        return MethodRules.of(method).metering() == MethodRules.Metering.UNMETERED;
     }
 
     /** Meters a call that has arrived at a port. */
@@ -36,7 +36,7 @@ public final class NativeMetering {
             boolean forwards,
             KvService service) {
         // The meters would show the keys of another namespace to the users of this one.
-        if (UNMETERED.contains(method) || gate.isOfAnotherNamespace(caller)) {
+        if (isUnmetered(method) || gate.isOfAnotherNamespace(caller)) {
             return service;
         }
         return new MeteredCalls(
@@ -57,7 +57,7 @@ public final class NativeMetering {
             @Override
             public <Q extends Message, A extends Message> CompletionStage<A> call(
                     KvMethod<Q, A> method, Q request) {
-                return (meters.has(protocol) || UNMETERED.contains(method) ? service : metered)
+                return (meters.has(protocol) || isUnmetered(method) ? service : metered)
                         .call(method, request);
             }
 

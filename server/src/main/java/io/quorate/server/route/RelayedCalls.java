@@ -8,15 +8,14 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.namespace.Tunnel;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.server.access.MethodRules;
 import io.quorate.server.tunnel.v1.RelayedAnswer;
 import io.quorate.server.tunnel.v1.RelayedRequest;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -25,9 +24,6 @@ import java.util.function.Function;
  * Makes native calls at another node, each through a tunnel of its own, to an {@link AcceptedCall}.
  */
 record RelayedCalls(Function<KvMethod<?, ?>, Tunnel> tunnels) implements KvService {
-    /** The methods of operators that change nothing. */
-    private static final Set<KvMethod<?, ?>> HARMLESS =
-            Set.of(KvMethod.MEMBERS, KvMethod.BACKUP, KvMethod.GET_USERS, KvMethod.LOGIN);
 
     @Override
     public <Q extends Message, A extends Message> CompletionStage<A> call(
@@ -68,9 +64,7 @@ record RelayedCalls(Function<KvMethod<?, ?>, Tunnel> tunnels) implements KvServi
 
     /** The error for a call that has got no answer. */
     static KvFailure unanswered(KvMethod<?, ?> method, KvFailure why) {
-        boolean mayChange =
-                method == KvMethod.WRITE
-                        || (method.needs() == KvRole.ADMIN && !HARMLESS.contains(method));
+        boolean mayChange = MethodRules.of(method).effect() == MethodRules.Effect.CHANGES;
         return mayChange && why.detail().getOutcomeUnknown()
                 ? KvFailure.answer(
                         KvErrorCode.OUTCOME_UNKNOWN,

@@ -12,12 +12,12 @@ import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.protocol.namespace.NamespaceFrontEnd;
 import io.quorate.kv.protocol.namespace.SharedFrontEnd;
 import io.quorate.kv.protocol.namespace.Tunnel;
+import io.quorate.server.access.MethodRules;
 import io.quorate.server.thread.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -26,14 +26,6 @@ import java.util.function.Consumer;
  * them, and ends them when it no longer can. Thread-safe.
  */
 public final class ServedReplica implements KvFrontEnd, KvAdmission {
-    /** The methods that ask about one node's replica, whatever its state. */
-    private static final Set<KvMethod<?, ?>> ABOUT_REPLICA =
-            Set.of(
-                    KvMethod.STATUS,
-                    KvMethod.DIGESTS,
-                    KvMethod.TOP,
-                    KvMethod.SET_FAULT,
-                    KvMethod.TAKE_SNAPSHOT);
 
     private static final long GRACE_MILLIS = FrontEndLimits.SHUTDOWN_GRACE.toMillis();
 
@@ -112,7 +104,7 @@ public final class ServedReplica implements KvFrontEnd, KvAdmission {
             KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
         // Read first, or a stream could join the calls that replace these, and outlast the serving.
         OpenCalls open = calls;
-        return isServing || ABOUT_REPLICA.contains(method)
+        return isServing || MethodRules.of(method).need() == MethodRules.Need.REPLICA
                 ? Optional.of(open.around(context.admission().servedTo(caller, method, hasGivenUp)))
                 : Optional.empty();
     }
