@@ -21,7 +21,7 @@
  *       {@code repair} mends a storage, and {@code rejoin} replaces a lost one. {@code backup}
  *       writes backups, and {@code restore} restores them.
  *   <li>Many groups: {@code node} hosts them, and {@code placement} moves them between nodes.
- *   <li>Small tools: {@code support}.
+ *   <li>Small tools: {@code support}, and {@code poll} for waiting.
  * </ul>
  */
 @NullMarked

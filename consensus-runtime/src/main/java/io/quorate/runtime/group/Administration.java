@@ -14,6 +14,7 @@ import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.poll.Polls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,9 +30,6 @@ final class Administration implements GroupAdmin {
 
     /** How long a change of the members is repeated while other changes get in its way. */
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
-
-    /** The pause between two attempts of {@link Polls}. */
-    private static final Duration POLL_PERIOD = Duration.ofMillis(100);
 
     private final Group group;
     private final Operations operations;
@@ -173,7 +171,7 @@ final class Administration implements GroupAdmin {
     }
 
     private ContactWatch newWatch() {
-        return new ContactWatch(polls::nanoTime, POLL_PERIOD);
+        return new ContactWatch(polls::nanoTime, polls.pause());
     }
 
     private static boolean hasAnswered(ContactWatch contact, GroupView view, NodeId node) {

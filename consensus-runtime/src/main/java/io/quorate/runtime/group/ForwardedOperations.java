@@ -14,6 +14,7 @@ import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.group.OperationCodec.Form;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.poll.Polls;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -25,6 +25,7 @@ import io.quorate.runtime.host.CallbackThreads;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.session.SubmittedCommands;
 import io.quorate.runtime.storage.FreeSpace;
@@ -95,7 +96,7 @@ public final class Group implements AutoCloseable {
         this.history = plan.schedule.map(GroupBuilder.Schedule::history).orElse(Optional::empty);
         this.engine =
                 parts.add(plan.engine.apply(context.withStateMachine(outermostState()), plan));
-        Polls polls = parts.add(new Polls(lanes));
+        Polls polls = parts.add(new Polls(lanes, Duration.ofMillis(100), Integer.MAX_VALUE));
         this.leader = new LeaderOperations(engine, polls, plan.addressProblem);
         this.operations = new ForwardedOperations(engine, leader, calls, polls);
         this.admin = new Administration(this, polls);

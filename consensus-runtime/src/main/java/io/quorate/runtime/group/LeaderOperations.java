@@ -11,6 +11,7 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.poll.Polls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -10,6 +10,7 @@ import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
@@ -18,10 +19,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -258,10 +257,7 @@ public final class PeerCalls implements AutoCloseable {
 
     /** The error behind the failure of a stage. */
     public static ConsensusError errorOf(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException || failure instanceof ExecutionException
-                        ? failure.getCause()
-                        : failure;
+        Throwable cause = FutureFailure.of(failure);
         if (cause instanceof ConsensusException known) {
             return known.error();
         }

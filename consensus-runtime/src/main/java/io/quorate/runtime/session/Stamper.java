@@ -9,6 +9,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
+import io.quorate.runtime.poll.Polls;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +32,7 @@ final class Stamper {
     private final Deduplicator deduplicator;
     private final PeerClocks clocks;
     private final VersionExchange exchange;
-    private final Waits waits;
+    private final Polls polls;
     private final LongSupplier nanoTime;
     private final AtomicBoolean isReading = new AtomicBoolean();
 
@@ -43,13 +44,13 @@ final class Stamper {
             Deduplicator deduplicator,
             PeerClocks clocks,
             VersionExchange exchange,
-            Waits waits,
+            Polls polls,
             LongSupplier nanoTime) {
         this.engine = engine;
         this.deduplicator = deduplicator;
         this.clocks = clocks;
         this.exchange = exchange;
-        this.waits = waits;
+        this.polls = polls;
         this.nanoTime = nanoTime;
     }
 
@@ -58,7 +59,7 @@ final class Stamper {
         if (!deduplicator.context().own().isDeclared()) {
             return engine.proposeAll(commands);
         }
-        return waits.until(waited -> prepare(commands, waited))
+        return polls.until(waited -> prepare(commands, waited))
                 .<CompletionStage<List<ProposalResult>>>handle(
                         (prepared, failure) ->
                                 failure == null
@@ -71,7 +72,7 @@ final class Stamper {
 
     /** The outcome of a command whose wait has failed. */
     static ProposalResult refusalOf(Throwable failure) {
-        return new ProposalResult.Refused(Waits.failureOf(failure).error());
+        return new ProposalResult.Refused(Polls.failureOf(failure).error());
     }
 
     /** The commands as they are to be proposed; empty if they must wait. */

@@ -4,6 +4,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.ProposalResult;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.poll.Alarm;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 

@@ -8,6 +8,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
+import io.quorate.runtime.poll.Polls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class VersionCheck {
     private final ReplicatedContext context;
     private final PeerClocks clocks;
     private final ReadRetries reads;
-    private final Waits waits;
+    private final Polls polls;
     private final Duration timeout;
     private final LongSupplier nanoTime;
 
@@ -52,14 +53,14 @@ final class VersionCheck {
             ReplicatedContext context,
             PeerClocks clocks,
             ReadRetries reads,
-            Waits waits,
+            Polls polls,
             Duration timeout,
             LongSupplier nanoTime) {
         this.engine = engine;
         this.context = context;
         this.clocks = clocks;
         this.reads = reads;
-        this.waits = waits;
+        this.polls = polls;
         this.timeout = timeout;
         this.nanoTime = nanoTime;
     }
@@ -77,9 +78,9 @@ final class VersionCheck {
         Shared fresh = new Shared(new CompletableFuture<>(), new AtomicInteger());
         Shared running = byVersion.putIfAbsent(version, fresh);
         if (running != null) {
-            return running.commands.incrementAndGet() < waits.countMax()
+            return running.commands.incrementAndGet() < polls.countMax()
                     ? running.result
-                    : CompletableFuture.failedStage(waits.overloaded());
+                    : CompletableFuture.failedStage(polls.overloaded());
         }
         reads.read(ReadMode.LINEARIZABLE)
                 .thenCompose(read -> afterRead(version, read))
@@ -102,7 +103,7 @@ final class VersionCheck {
                     ? timedOut(refused.error().message())
                     : refused.error().asException();
         }
-        return waits.until(waited -> check(version, waited));
+        return polls.until(waited -> check(version, waited));
     }
 
     private ConsensusException timedOut(String reason) {

@@ -10,6 +10,7 @@ import io.quorate.api.MemberVersions;
 import io.quorate.api.ProposalResult;
 import io.quorate.runtime.admission.AdmissionQueue;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.poll.Polls;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Versioning implements ReplicatedContext.Listener {
 
+    private static final Duration POLL_PAUSE = Duration.ofMillis(5);
+
     private final ConsensusEngine engine;
     private final ReplicatedContext context;
-    private final Waits waits;
+    private final Polls polls;
     private final VersionExchange exchange;
     private final VersionCheck check;
     private final Stamper stamper;
@@ -42,11 +45,11 @@ final class Versioning implements ReplicatedContext.Listener {
             EngineLimits limits) {
         this.engine = engine;
         this.context = deduplicator.context();
-        this.waits = new Waits(lanes, limits.pendingProposalsMax());
+        this.polls = new Polls(lanes, POLL_PAUSE, limits.pendingProposalsMax());
         this.exchange = new VersionExchange(engine, context, clocks, lanes);
         this.check =
-                new VersionCheck(engine, context, clocks, reads, waits, timeout, lanes::nanoTime);
-        this.stamper = new Stamper(engine, deduplicator, clocks, exchange, waits, lanes::nanoTime);
+                new VersionCheck(engine, context, clocks, reads, polls, timeout, lanes::nanoTime);
+        this.stamper = new Stamper(engine, deduplicator, clocks, exchange, polls, lanes::nanoTime);
         this.timers = new TimerWatch(engine, context, clocks, lanes);
         this.commandBytesMax =
                 limits.commandBytesMax()
@@ -121,7 +124,7 @@ final class Versioning implements ReplicatedContext.Listener {
                 .whenComplete(
                         (allowed, failure) -> {
                             if (failure != null) {
-                                submission.result().completeExceptionally(Waits.failureOf(failure));
+                                submission.result().completeExceptionally(Polls.failureOf(failure));
                             }
                             submission.setHeld(false);
                             submitter.flush();
@@ -172,6 +175,6 @@ final class Versioning implements ReplicatedContext.Listener {
 
     /** Fails the commands that wait here, and all later ones. */
     void fail(ConsensusError error) {
-        waits.fail(error);
+        polls.fail(error);
     }
 }

@@ -21,8 +21,17 @@ class ContactWatchTest {
     void aPauseOfTheLeaderDoesNotMakeAnOldContactNew() {
         for (int report = 1; report <= 30; report++) {
             assertThat(reportAfter(report % 10 == 0 ? 5_000 : 100, 100L * report)).isFalse();
+            assertThat(watch.isOverdue()).isEqualTo(report == 30);
         }
-        assertThat(watch.watched()).hasSeconds(3);
+    }
+
+    @Test
+    void aLearnerHasCaughtUpIfItAnswersAndLacksLittle() {
+        assertThat(ContactWatch.hasCaughtUp(2_999, 4_000, 5_000)).isTrue();
+        assertThat(ContactWatch.hasCaughtUp(3_000, 5_000, 5_000)).isFalse();
+        assertThat(ContactWatch.hasCaughtUp(-1, 5_000, 5_000)).isFalse();
+        assertThat(ContactWatch.hasCaughtUp(0, 3_999, 5_000)).isFalse();
+        assertThat(ContactWatch.hasCaughtUp(0, -1, 5)).isFalse();
     }
 
     @Test

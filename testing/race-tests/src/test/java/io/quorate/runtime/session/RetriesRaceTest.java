@@ -14,6 +14,8 @@ import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.Schedules;
 import io.quorate.runtime.host.QueuedLanes;
+import io.quorate.runtime.poll.Alarm;
+import io.quorate.runtime.poll.Polls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,20 +73,20 @@ class RetriesRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = Waits.class,
-                    right = "private synchronized void postpone(Wait<?> wait) { checkRunning();",
-                    wrong = "private synchronized void postpone(Wait<?> wait) {"))
+                    in = Polls.class,
+                    right = "results.add(new CompletableFuture<>())",
+                    wrong = "new CompletableFuture<>()"))
     void everyWaitEnds() {
         explore(
                 100,
                 () -> {
                     QueuedLanes lanes = new QueuedLanes();
-                    Waits waits = new Waits(lanes, 10);
+                    Polls polls = new Polls(lanes, Duration.ofMillis(5), 10);
                     List<CompletableFuture<Long>> results = new CopyOnWriteArrayList<>();
                     Schedules.Action wait =
                             () ->
                                     results.add(
-                                            waits.until(
+                                            polls.until(
                                                     nanos ->
                                                             Optional.of(nanos)
                                                                     .filter(waited -> waited > 0)));
@@ -94,7 +96,7 @@ class RetriesRaceTest {
                     check(
                             results.stream().allMatch(Replicas::hasSucceeded),
                             "each is checked again");
-                    concurrently(wait, () -> waits.fail(CLOSED));
+                    concurrently(wait, () -> polls.fail(CLOSED));
                     check(results.stream().allMatch(Replicas::isDone), "each has ended");
                 });
     }

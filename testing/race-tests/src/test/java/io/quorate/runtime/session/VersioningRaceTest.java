@@ -13,6 +13,7 @@ import io.quorate.api.SubmitLimits;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.runtime.host.QueuedLanes;
+import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.storage.Storages;
 import java.time.Duration;
 import java.util.List;
@@ -103,9 +104,9 @@ class VersioningRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = Waits.class,
-                    right = "private synchronized void postpone(Wait<?> wait) { checkRunning();",
-                    wrong = "private synchronized void postpone(Wait<?> wait) {"))
+                    in = Polls.class,
+                    right = "results.add(new CompletableFuture<>())",
+                    wrong = "new CompletableFuture<>()"))
     void aCommandWhoseCheckMeetsTheCloseEnds() {
         explore(
                 100,
@@ -127,14 +128,14 @@ class VersioningRaceTest {
         final VersionedClock state = new VersionedClock();
         final QueuedLanes lanes = new QueuedLanes();
         final QueuedEngine engine = new QueuedEngine(state);
-        final Waits waits = new Waits(lanes, 2);
+        final Polls polls = new Polls(lanes, Duration.ofMillis(5), 2);
         final VersionCheck versions =
                 new VersionCheck(
                         engine,
                         new ReplicatedContext(state, new SessionRows(false), () -> 0),
                         null,
                         new ReadRetries(engine, lanes, TIMEOUT, 10),
-                        waits,
+                        polls,
                         TIMEOUT,
                         lanes::nanoTime);
         final List<CompletionStage<?>> results = new CopyOnWriteArrayList<>();
@@ -147,7 +148,7 @@ class VersioningRaceTest {
             check(
                     results.stream().filter(Replicas::isDone).count() == 1,
                     "the third command is refused");
-            waits.fail(new ConsensusError.Closed());
+            polls.fail(new ConsensusError.Closed());
             engine.requests.runAll();
             check(readsOf(engine) == 1, "one read serves the others");
             check(results.stream().allMatch(Replicas::isDone), "each has ended");

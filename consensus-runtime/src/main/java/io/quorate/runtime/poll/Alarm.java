@@ -1,22 +1,22 @@
-package io.quorate.runtime.session;
+package io.quorate.runtime.poll;
 
 import io.quorate.runtime.host.Lanes;
 
 /** Runs a task on the loop lane, at the earliest of the times that were asked for. Thread-safe. */
-final class Alarm {
+public final class Alarm {
 
     private final Lanes lanes;
     private final Runnable task;
     private boolean isSet;
     private long dueNanos;
 
-    Alarm(Lanes lanes, Runnable task) {
+    public Alarm(Lanes lanes, Runnable task) {
         this.lanes = lanes;
         this.task = task;
     }
 
     /** Runs the task within this time, once. */
-    void ringWithin(long nanos) {
+    public void ringWithin(long nanos) {
         long due = lanes.nanoTime() + nanos;
         synchronized (this) {
             if (isSet && dueNanos - due <= 0) {
