@@ -611,6 +611,9 @@ exception ErrorDetail {
   // Whether the session has recorded this error as the outcome of the write. Then no attempt of
   // the write has taken effect, and none will.
   6: bool recorded
+  // Tells errors of one code apart: QUOTA_FULL for DISK_FULL, INVARIANT_VIOLATED for
+  // INVALID_OPERATION. Usually empty. Newer nodes may send others.
+  7: string reason
 }
 
 struct TopRequest {

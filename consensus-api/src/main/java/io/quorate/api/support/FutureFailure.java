@@ -15,4 +15,15 @@ public final class FutureFailure {
                 failure instanceof CompletionException || failure instanceof ExecutionException;
         return isWrapper && cause != null ? of(cause) : failure;
     }
+
+    /** Unwraps a failure for rethrowing. An {@link Error} is thrown here. */
+    public static RuntimeException unchecked(Throwable failure) {
+        Throwable cause = of(failure);
+        if (cause instanceof Error error) {
+            throw error;
+        }
+        return cause instanceof RuntimeException exception
+                ? exception
+                : new CompletionException(cause);
+    }
 }

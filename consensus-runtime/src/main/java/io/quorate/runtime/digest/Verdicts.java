@@ -94,7 +94,7 @@ final class Verdicts {
     }
 
     private static Result forCaller(Result result) {
-        return result.detail().equals(ONLY_COUNTS_MATCH)
+        return result.verdict() == Verdict.EQUAL && !result.detail().isEmpty()
                 ? new Result(result.node(), Verdict.NOT_COMPARED, result.digest(), result.detail())
                 : result;
     }

@@ -22,7 +22,7 @@ enum CallKind {
 
         @Override
         KvFailure explain(String endpoint, Message request, KvFailure failure) {
-            return Requests.explained(request, failure);
+            return failure;
         }
     },
 

@@ -1,18 +1,15 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.Fault;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvEntry;
-import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.Transaction;
-import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.Commit;
 import io.quorate.kv.v1.CreateColumnFamily;
 import io.quorate.kv.v1.Delete;
@@ -44,23 +41,6 @@ final class Requests {
 
     static WriteRequest of(ProgramCall call, Optional<io.quorate.kv.SessionCall> session) {
         return in(session).setProgramCall(message(call)).build();
-    }
-
-    /**
-     * Translates the refusal of a program call by a node that predates programs. Such a node has no
-     * error code for this case, so its fixed message is the only way to recognize it.
-     */
-    static KvFailure explained(Message request, KvFailure failure) {
-        boolean isOldBuild =
-                request instanceof WriteRequest write
-                        && write.hasProgramCall()
-                        && failure.detail().getMessage().equals("the request names no operation");
-        return isOldBuild
-                ? KvFailure.answer(
-                        KvErrorCode.PROGRAM_MISSING,
-                        "the node's build has no programs and no time to live: upgrade all nodes",
-                        false)
-                : failure;
     }
 
     static List<KvEntry> entries(RangeReply reply) {

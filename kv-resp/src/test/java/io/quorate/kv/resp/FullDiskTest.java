@@ -3,10 +3,12 @@ package io.quorate.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.FullQuota;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.v1.ErrorDetail;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FullDiskTest {
 
@@ -35,14 +37,17 @@ class FullDiskTest {
                 .isEqualTo(":1 -ERR DISK_FULL :1 :0");
     }
 
-    @Test
-    void fullQuotaIsTheErrorForNoMemory() {
+    @ParameterizedTest
+    @CsvSource({"QUOTA_FULL, any words", "'', shop has no room in its quota of 1 MiB"})
+    void fullQuotaIsTheErrorForNoMemory(String reason, String problem) {
         peer.ask("set a 1");
-        String problem = FullQuota.subject("shop", 1 << 20);
-        frontEnd.node.otherwise =
-                run ->
-                        CompletableFuture.failedStage(
-                                KvFailure.answer(KvErrorCode.DISK_FULL, problem, false));
+        ErrorDetail error =
+                ErrorDetail.newBuilder()
+                        .setCode(KvErrorCode.DISK_FULL)
+                        .setReason(reason)
+                        .setMessage(problem)
+                        .build();
+        frontEnd.node.otherwise = run -> CompletableFuture.failedStage(KvFailure.answer(error));
 
         assertThat(peer.ask("set a 2")).isEqualTo("-OOM command not allowed: " + problem);
     }

@@ -1,7 +1,7 @@
 package io.quorate.server.disk;
 
 import io.quorate.api.ConsensusEngine;
-import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.kv.state.VersionedStore;
@@ -82,7 +82,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private long retriedNanos;
     private volatile boolean leadsFullVoter;
     private volatile Optional<DiskFullPolicy.Refusal> ofQuota = Optional.empty();
-    private volatile Optional<ConsensusError> refusal = Optional.empty();
+    private volatile Optional<ConsensusException> refusal = Optional.empty();
 
     public DiskFullGuard(
             ConsensusEngine engine,
@@ -124,13 +124,13 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
      * The error with which this node refuses to add data while it leads; empty if it takes all
      * writes.
      */
-    public Optional<ConsensusError> refusal() {
+    public Optional<ConsensusException> refusal() {
         return refusal;
     }
 
     /** Sets the beginning of the error for the namespace's full quota; empty while it has room. */
     public void setFullQuota(Optional<String> subject) {
-        ofQuota = subject.map(words -> new DiskFullPolicy.Refusal(words, "raised the quota", true));
+        ofQuota = subject.map(words -> new DiskFullPolicy.Refusal(words, true, true));
         task.runWithin(0);
     }
 

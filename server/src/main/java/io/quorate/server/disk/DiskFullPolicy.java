@@ -1,8 +1,10 @@
 package io.quorate.server.disk;
 
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.QuorumRule;
+import io.quorate.server.kv.QuotaFullException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,31 +46,36 @@ record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
      * Why writes are refused.
      *
      * @param subject the beginning of a sentence, such as "nodes 2, 3 have no disk space"
-     * @param enlarging the way out besides deleting, such as "enlarged the disk"
      */
-    record Refusal(String subject, String enlarging, boolean allowsDeletions) {
+    record Refusal(String subject, boolean isOfQuota, boolean allowsDeletions) {
         /**
          * @param nodes such as "nodes 2, 3 have"
          */
         Refusal(String nodes, boolean allowsDeletions) {
-            this(nodes + " no disk space", "enlarged the disk", allowsDeletions);
+            this(nodes + " no disk space", false, allowsDeletions);
         }
 
-        ConsensusError error() {
-            return new ConsensusError.DiskFull(
+        ConsensusException error() {
+            return errorOf(
                     subject
                             + (allowsDeletions
                                     ? " for writes that add data; reads, deletions and backups still work, and writes resume once you have deleted enough, or "
-                                    : " for writes, not even for deletions; reads and backups still work, and writes resume once you have deleted other files, or ")
-                            + enlarging);
+                                    : " for writes, not even for deletions; reads and backups still work, and writes resume once you have deleted other files, or "));
         }
 
         /** The error for a write that neither adds nor frees anything. */
-        ConsensusError ofUselessWrite() {
-            return new ConsensusError.DiskFull(
+        ConsensusException ofUselessWrite() {
+            return errorOf(
                     subject
-                            + " for more writes that free nothing; deleting keys that exist still works, and writes resume once you have deleted enough, or "
-                            + enlarging);
+                            + " for more writes that free nothing; deleting keys that exist still works, and writes resume once you have deleted enough, or ");
+        }
+
+        private ConsensusException errorOf(String beginning) {
+            return isOfQuota
+                    ? new ConsensusException(
+                            new ConsensusError.DiskFull(beginning + "raised the quota"),
+                            new QuotaFullException())
+                    : new ConsensusError.DiskFull(beginning + "enlarged the disk").asException();
         }
     }
 

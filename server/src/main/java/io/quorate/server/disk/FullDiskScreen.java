@@ -79,7 +79,7 @@ final class FullDiskScreen implements WriteScreen {
             KvCommand command, int bytes, Supplier<CompletionStage<T>> proposal) {
         DiskFullPolicy.Refusal now = refusal;
         if (!now.allowsDeletions()) {
-            return CompletableFuture.failedStage(now.error().asException());
+            return CompletableFuture.failedStage(now.error());
         }
         if (command.action().equals(HistoryRelease.NO_OP) && command.session().isEmpty()) {
             return proposal.get();
@@ -97,12 +97,12 @@ final class FullDiskScreen implements WriteScreen {
         SpaceForecast forecast = trial.apply(command);
         SpaceEffect effect = forecast.effect();
         if (effect == SpaceEffect.ADDS || !grow(forecast.grownBytes())) {
-            throw now.error().asException();
+            throw now.error();
         } else if (effect == SpaceEffect.FREES) {
             onRemoval.run();
         } else if (effect == SpaceEffect.NONE && !spend(bytes + (long) ENTRY_BYTES)) {
             if (!(command.action() instanceof KvCommand.OpenSession)) {
-                throw now.ofUselessWrite().asException();
+                throw now.ofUselessWrite();
             }
             admitSession();
         }

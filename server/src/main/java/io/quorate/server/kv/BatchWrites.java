@@ -50,7 +50,10 @@ import org.jspecify.annotations.Nullable;
 public final class BatchWrites {
     private static final int PART_BYTES_MAX = 2 * BatchMerger.FULL_BYTES;
 
-    /** The outcome of a write that has run, if neither node has its reply any more. */
+    /**
+     * The outcome of a write that has run, if neither node has its reply any more. Nodes of 0.4.0
+     * compare all its fields, so it must get no reason and no other text.
+     */
     private static final ErrorDetail REPLY_LOST =
             ErrorDetail.newBuilder()
                     .setCode(KvErrorCode.OUTCOME_UNKNOWN)
@@ -179,7 +182,8 @@ public final class BatchWrites {
      * reply, this node looks for its own, once it has applied the write.
      */
     public CompletionStage<WriteReply> recover(WriteRequest request, KvFailure failure) {
-        if (!failure.detail().equals(REPLY_LOST)) {
+        if (!failure.detail().getCode().equals(KvErrorCode.OUTCOME_UNKNOWN)
+                || !failure.detail().getRecorded()) {
             return CompletableFuture.failedStage(failure);
         }
         SessionCall call = Commands.session(request).orElseThrow();

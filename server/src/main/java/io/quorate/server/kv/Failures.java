@@ -8,6 +8,8 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvException;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.Invariant;
+import io.quorate.kv.protocol.ErrorReason;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.Optional;
@@ -44,9 +46,13 @@ public final class Failures {
 
     private ErrorDetail detail(Throwable cause) {
         if (cause instanceof KvException invalid) {
-            return detail(invalid.error().code(), invalid.error().message()).toBuilder()
-                    .setRecorded(invalid.isRecorded())
-                    .build();
+            ErrorDetail detail =
+                    detail(invalid.error().code(), invalid.error().message()).toBuilder()
+                            .setRecorded(invalid.isRecorded())
+                            .build();
+            return Invariant.hasCaused(invalid.error())
+                    ? ErrorReason.INVARIANT_VIOLATED.addTo(detail)
+                    : detail;
         }
         if (cause instanceof ProgramMissingException) {
             return detail(KvErrorCode.PROGRAM_MISSING, String.valueOf(cause.getMessage()));
@@ -56,7 +62,10 @@ public final class Failures {
                     .setOutcomeUnknown(true)
                     .build();
         }
-        return general.of(cause).detail();
+        ErrorDetail detail = general.of(cause).detail();
+        return cause.getCause() instanceof QuotaFullException
+                ? ErrorReason.QUOTA_FULL.addTo(detail)
+                : detail;
     }
 
     private static ErrorDetail detail(String code, String text) {

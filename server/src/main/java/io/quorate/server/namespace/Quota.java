@@ -1,6 +1,5 @@
 package io.quorate.server.namespace;
 
-import io.quorate.kv.protocol.FullQuota;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.catalog.CatalogEntry;
@@ -162,9 +161,17 @@ final class Quota implements NodeService, StatusPart {
         if (now.isFull() != before.isFull() || now.quota() != before.quota()) {
             setFullQuota.accept(
                     now.isFull()
-                            ? Optional.of(FullQuota.subject(name, now.quota()))
+                            ? Optional.of(
+                                    "namespace '"
+                                            + name
+                                            + "' has no room in its quota of "
+                                            + size(now.quota()))
                             : Optional.empty());
         }
+    }
+
+    private static String size(long bytes) {
+        return bytes % (1 << 20) == 0 ? (bytes >> 20) + " MiB" : bytes + " bytes";
     }
 
     @Override
@@ -178,7 +185,7 @@ final class Quota implements NodeService, StatusPart {
                             .formatted(
                                     name,
                                     now.isFull() ? "used up" : "nearly used up",
-                                    FullQuota.size(now.quota())),
+                                    size(now.quota())),
                     "delete some of its keys, or raise its quota",
                     "");
         }

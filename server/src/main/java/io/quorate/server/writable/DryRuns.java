@@ -3,6 +3,7 @@ package io.quorate.server.writable;
 import com.google.protobuf.ByteString;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.ProgramCall;
@@ -94,9 +95,9 @@ public final class DryRuns {
             throw new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member))
                     .asException();
         }
-        Optional<ConsensusError> noSpace = disks.refusal();
+        Optional<ConsensusException> noSpace = disks.refusal();
         if (noSpace.isPresent()) {
-            throw noSpace.get().asException();
+            throw noSpace.get();
         }
         // A follower of 0.4.0 that asks at the client port checks who has answered.
         WriteReply reply =

@@ -2,7 +2,7 @@ package io.quorate.server.writable;
 
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.FullQuota;
+import io.quorate.kv.protocol.ErrorReason;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.WriteObstacle;
@@ -86,7 +86,7 @@ public final class WriteRoute {
                             new WriteObstacle(
                                     WriteObstacle.Kind.DISK_FULL,
                                     why.getMessage(),
-                                    FullQuota.caused(why)
+                                    ErrorReason.QUOTA_FULL.isReasonOf(why)
                                             ? "delete some of its keys, or raise its quota"
                                             : "enlarge the disks, or delete other files on them"));
             default ->

@@ -50,7 +50,7 @@ class DiskFullPolicyTest {
     void writesAreRefusedIfNoMajorityCanKeepThem() {
         DiskFullPolicy writers = led(Disk.HAS_SPACE, Disk.FULL, Disk.FULL);
         assertThat(writers.successor()).isEmpty();
-        assertThat(writers.refusal().map(DiskFullPolicy.Refusal::error))
+        assertThat(writers.refusal().map(refusal -> refusal.error().error()))
                 .get()
                 .isInstanceOfSatisfying(
                         ConsensusError.DiskFull.class,

@@ -6,6 +6,8 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.health.Concern;
+import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
@@ -39,6 +41,7 @@ class QuotaTest {
             }
             TestNodes.await(
                     () -> put(shop, 0).contains("'shop' has no room in its quota of 1 MiB"));
+            assertThat(put(shop, 0)).startsWith("QUOTA_FULL: ");
             assertThat(Concern.allOf(status.get().build()))
                     .anyMatch(each -> each.problem().contains("quota"));
             assertThat(put(namespaces.replica(1, "default").group().database(), 0)).isEmpty();
@@ -70,9 +73,14 @@ class QuotaTest {
     }
 
     /** Returns the error, or nothing. */
+    private static String describe(Throwable failure) {
+        ErrorDetail error = new Failures(member -> "").of(failure).detail();
+        return error.getReason() + ": " + error.getMessage();
+    }
+
     private static String run(ReplicatedDatabase database, KvOperation operation) {
         return database.execute(new KvCommand.Write(operation), Optional.empty())
-                .handle((version, failure) -> failure == null ? "" : failure.toString())
+                .handle((version, failure) -> failure == null ? "" : describe(failure))
                 .toCompletableFuture()
                 .join();
     }

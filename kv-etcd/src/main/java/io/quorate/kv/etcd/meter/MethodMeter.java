@@ -100,9 +100,7 @@ public final class MethodMeter {
             case INVALID_ARGUMENT, UNAUTHENTICATED, PERMISSION_DENIED, UNIMPLEMENTED ->
                     RequestOutcome.REJECTED;
             case OUT_OF_RANGE ->
-                    error.getMessage().endsWith("compacted")
-                            ? RequestOutcome.CONFLICT
-                            : RequestOutcome.INVALID;
+                    error.isCompacted() ? RequestOutcome.CONFLICT : RequestOutcome.INVALID;
             case UNKNOWN, NOT_FOUND, FAILED_PRECONDITION -> RequestOutcome.INVALID;
             case UNAVAILABLE, RESOURCE_EXHAUSTED -> RequestOutcome.REFUSED;
             case INTERNAL, DATA_LOSS -> RequestOutcome.FAILED;

@@ -2,7 +2,7 @@ package io.quorate.kv.etcd.store;
 
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.program.Result;
-import io.quorate.kv.program.Invariant;
+import io.quorate.kv.protocol.ErrorReason;
 import io.quorate.kv.v1.ErrorDetail;
 import java.io.IOException;
 
@@ -57,7 +57,7 @@ final class Errors {
 
     static EtcdException of(Result.Refusal refusal) {
         return switch (refusal) {
-            case COMPACTED -> outOfRange("mvcc: required revision has been compacted");
+            case COMPACTED -> EtcdException.compacted();
             case FUTURE_REVISION -> outOfRange("mvcc: required revision is a future revision");
             case LEASE_TOO_LONG -> outOfRange("too large lease TTL");
             case KEY_NOT_FOUND -> invalid("key not found");
@@ -79,7 +79,7 @@ final class Errors {
         if (why.getOutcomeUnknown()) {
             return EtcdException.timedOut().withUnknownOutcome();
         }
-        if (why.getMessage().contains(Invariant.Violation.class.getName())) {
+        if (ErrorReason.INVARIANT_VIOLATED.isReasonOf(why)) {
             return EtcdException.ofServer(EtcdException.Code.INTERNAL, why.getMessage());
         }
         if (why.getCode().startsWith(KvErrorCode.INVALID)) {

@@ -39,29 +39,49 @@ public final class EtcdException extends RuntimeException {
         }
     }
 
+    /** What the front end needs to know beside the code. */
+    private enum Reason {
+        NO_LEADER,
+        COMPACTED,
+        OUTCOME_UNKNOWN,
+        OTHER
+    }
+
     private static final long serialVersionUID = 1L;
 
     private final Code code;
-    private final boolean isOutcomeUnknown;
+    private final Reason reason;
 
     /** Creates an error with exactly this text. */
     public EtcdException(Code code, String text) {
-        this(code, text, false);
+        this(code, text, Reason.OTHER);
     }
 
-    private EtcdException(Code code, String text, boolean isOutcomeUnknown) {
+    private EtcdException(Code code, String text, Reason reason) {
         super(text, null, false, false);
         this.code = code;
-        this.isOutcomeUnknown = isOutcomeUnknown;
+        this.reason = reason;
+    }
+
+    private EtcdException with(Reason known) {
+        return new EtcdException(code, getMessage(), known);
     }
 
     public EtcdException withUnknownOutcome() {
-        return new EtcdException(code, getMessage(), true);
+        return with(Reason.OUTCOME_UNKNOWN);
     }
 
     /** Whether the request is a write whose reply was lost, so that it may have taken effect. */
     public boolean isOutcomeUnknown() {
-        return isOutcomeUnknown;
+        return reason == Reason.OUTCOME_UNKNOWN;
+    }
+
+    public boolean isNoLeader() {
+        return reason == Reason.NO_LEADER;
+    }
+
+    public boolean isCompacted() {
+        return reason == Reason.COMPACTED;
     }
 
     /** Creates an error whose text has the prefix {@code etcdserver: }. */
@@ -84,7 +104,12 @@ public final class EtcdException extends RuntimeException {
     }
 
     public static EtcdException noLeader() {
-        return ofServer(Code.UNAVAILABLE, "no leader");
+        return ofServer(Code.UNAVAILABLE, "no leader").with(Reason.NO_LEADER);
+    }
+
+    public static EtcdException compacted() {
+        return ofServer(Code.OUT_OF_RANGE, "mvcc: required revision has been compacted")
+                .with(Reason.COMPACTED);
     }
 
     public static EtcdException permissionDenied() {

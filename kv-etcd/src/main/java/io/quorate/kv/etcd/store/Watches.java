@@ -281,7 +281,10 @@ final class Watches implements TableListener {
     }
 
     private void failStreams(EtcdException cause) {
-        EtcdException error = new EtcdException(EtcdException.Code.UNAVAILABLE, cause.getMessage());
+        EtcdException error =
+                cause.isNoLeader()
+                        ? cause
+                        : new EtcdException(EtcdException.Code.UNAVAILABLE, cause.getMessage());
         memory.removeStreams(streams.size());
         streams.forEach(stream -> stream.fail(error));
         streams.clear();

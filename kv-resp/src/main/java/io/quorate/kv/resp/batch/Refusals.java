@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.batch;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.FullQuota;
+import io.quorate.kv.protocol.ErrorReason;
 import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
@@ -13,7 +13,7 @@ public final class Refusals {
 
     public static RespError errorOf(ErrorDetail why) {
         String reason = Text.of(Bytes.utf8(why.getMessage()));
-        if (FullQuota.caused(why)) {
+        if (ErrorReason.QUOTA_FULL.isReasonOf(why)) {
             return new RespError("OOM command not allowed: " + reason);
         }
         return ProgramCalls.isOutage(why)

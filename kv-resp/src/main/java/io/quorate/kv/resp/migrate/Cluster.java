@@ -3,7 +3,6 @@ package io.quorate.kv.resp.migrate;
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.migration.MigrationTarget;
-import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.resp.program.LargeUnit;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.Unit;
@@ -185,11 +184,12 @@ final class Cluster {
      */
     boolean lacksMemoryFor(int bytes) {
         LargeUnit first = new LargeUnit(TemporaryKey.newName(), bytes, bytes, 0, Bytes.utf8("?"));
-        return run(List.of(first.toUnit()))
-                .get(0)
-                .error()
-                .filter(error -> error.contains(CallLimits.BYTES_SETTING))
-                .isPresent();
+        try {
+            return call(List.of(first.toUnit())).get(0).kind() == UnitResult.Kind.REFUSED;
+        } catch (Invalid e) {
+            // The program is too old for uploads, and so has no such limit.
+            return false;
+        }
     }
 
     private List<UnitResult> call(List<Unit> units) throws Invalid {
