@@ -4,7 +4,6 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineEvent;
-import io.quorate.api.Member;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
@@ -17,6 +16,7 @@ import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
+import io.quorate.server.peer.CurrentMembers;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.trial.EngineTrial;
 import io.quorate.server.trial.TrialState;
@@ -28,6 +28,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -63,27 +64,26 @@ public final class Rebuild {
      * @throws IllegalStateException if no other member provides its state; the message says why
      */
     public static long prepare(NodeConfig config) {
-        KvSecurity own = config.clients().asClient().withHistory(historyOfIntactLog(config));
+        EngineTrial.Found log = readIntactLog(config);
+        KvSecurity own = config.clients().asClient().withHistory(log.history());
         Rebuild rebuild = new Rebuild(config.dataDirectory());
         StringBuilder problems = new StringBuilder();
-        for (Member member : config.members()) {
-            if (member.id().equals(config.self()) || member.clientAddress().isEmpty()) {
-                continue;
-            }
+        for (CurrentMembers.Endpoint member :
+                CurrentMembers.ask(config, own, log.members()).endpoints()) {
             try {
-                long position = rebuild.fetch(own, member.clientAddress());
+                long position = rebuild.fetch(own, member.address());
                 rebuild.setAside();
                 LOG.info(
                         "node {} is rebuilt from the state of node {} at position {}",
                         config.self(),
-                        member.id(),
+                        member.node(),
                         position);
                 return position;
             } catch (KvFailure e) {
                 problems.append("; node ")
-                        .append(member.id())
+                        .append(member.node())
                         .append(" at ")
-                        .append(member.clientAddress())
+                        .append(member.address())
                         .append(": ")
                         .append(e.getMessage());
             } catch (IOException e) {
@@ -97,15 +97,15 @@ public final class Rebuild {
     }
 
     /**
-     * Checks that the log is intact, and returns the ID of its history. A rebuild cannot replace a
-     * damaged log: the log holds this node's votes, which a state fetched from another replica does
-     * not contain.
+     * Checks that the log is intact, and returns its history and members. A rebuild cannot replace
+     * a damaged log: the log holds this node's votes, which a state fetched from another replica
+     * does not contain.
      */
-    private static Optional<String> historyOfIntactLog(NodeConfig config) {
+    public static EngineTrial.Found readIntactLog(NodeConfig config) {
         StorageProvider storages = Providers.storages().named(config.storage());
         Path log = config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER);
         if (!storages.survivesProcess() || !Files.isDirectory(log)) {
-            return Optional.empty();
+            return new EngineTrial.Found(Optional.empty(), List.of());
         }
         return EngineTrial.run(
                 storages,

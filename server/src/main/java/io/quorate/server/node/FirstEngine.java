@@ -3,6 +3,7 @@ package io.quorate.server.node;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
+import io.quorate.server.peer.CurrentMembers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +25,7 @@ final class FirstEngine {
         if (!isLearner || new NodeFolder(config.dataDirectory()).hasLog()) {
             return config.engine();
         }
-        return MemberStatuses.of(config).stream()
+        return CurrentMembers.ask(config).statuses().stream()
                 .map(FirstEngine::of)
                 .filter(name -> !name.isEmpty())
                 .findFirst()

@@ -2,7 +2,9 @@ package io.quorate.server.node;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.Member;
 import io.quorate.api.Providers;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
@@ -11,6 +13,7 @@ import io.quorate.api.support.DirectoryLock;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StateReply;
 import io.quorate.kv.v1.StateRequest;
@@ -21,8 +24,10 @@ import io.quorate.runtime.history.HistoryStore;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
+import io.quorate.server.digest.Rebuild;
 import io.quorate.server.digest.StateReceiver;
 import io.quorate.server.http.RepairProbes;
+import io.quorate.server.peer.CurrentMembers;
 import io.quorate.server.peer.PeerConnections;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,6 +53,9 @@ public final class NodeRejoin {
 
     /** Whether the leader has sent a join point, but its state did not arrive. */
     private boolean hasTransferFailed;
+
+    /** The members in the old log, which is set aside before the node has joined. */
+    private List<Member> stored = List.of();
 
     public NodeRejoin(NodeConfig config) {
         this.config = config;
@@ -76,7 +84,7 @@ public final class NodeRejoin {
         if (!isPossible() || !votes || folder.hasLog()) {
             return;
         }
-        List<StatusReply> statuses = MemberStatuses.of(config);
+        List<StatusReply> statuses = statuses();
         // Make only one attempt to join, without retries: the node may have lost no data, and can
         // then start without joining. But once a leader has begun to send, another attempt will do.
         boolean hasJoined =
@@ -113,9 +121,9 @@ public final class NodeRejoin {
             return false;
         }
         try {
-            for (List<StatusReply> statuses = MemberStatuses.of(config);
+            for (List<StatusReply> statuses = statuses();
                     isLearner(statuses);
-                    statuses = MemberStatuses.of(config)) {
+                    statuses = statuses()) {
                 if (tryToJoin(statuses)) {
                     return true;
                 }
@@ -125,6 +133,22 @@ public final class NodeRejoin {
         } finally {
             probes.stop();
         }
+    }
+
+    /** Reads the old log only if the config leads to no member. */
+    private List<StatusReply> statuses() {
+        KvSecurity own = config.clients().asClient();
+        List<StatusReply> statuses = CurrentMembers.ask(config, own, stored).statuses();
+        if (!statuses.isEmpty() || !stored.isEmpty() || !folder.hasLog()) {
+            return statuses;
+        }
+        try {
+            stored = Rebuild.readIntactLog(config).members();
+        } catch (ConsensusException e) {
+            LOG.debug("node {} cannot read the members from its log", config.self(), e);
+            return statuses;
+        }
+        return CurrentMembers.ask(config, own, stored).statuses();
     }
 
     private boolean joinOnce(List<StatusReply> statuses) {

@@ -26,10 +26,17 @@ import java.util.function.Function;
  */
 public final class EngineTrial {
 
+    /**
+     * What a log says about its group.
+     *
+     * @param history the ID of its history, if it has one
+     */
+    public record Found(Optional<String> history, List<Member> members) {}
+
     private EngineTrial() {}
 
     /**
-     * Returns normally if the engine can start, with the ID of the storage's history if it has one.
+     * Returns normally if the engine can start.
      *
      * @param members the members that the group began with
      * @param settings returns the configured settings of an engine, by its name
@@ -37,7 +44,7 @@ public final class EngineTrial {
      * @throws RuntimeException the exception that a real start of the engine or its storage would
      *     throw
      */
-    public static Optional<String> run(
+    public static Found run(
             StorageProvider storages,
             StorageContext context,
             List<Member> members,
@@ -66,7 +73,8 @@ public final class EngineTrial {
                                 stored.firstEngine(),
                                 engines)) {
             engine.start();
-            return HistoryStore.idIn(stored.storage());
+            return new Found(
+                    HistoryStore.idIn(stored.storage()), engine.status().membership().members());
         }
     }
 }
