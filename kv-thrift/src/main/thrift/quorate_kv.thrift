@@ -310,6 +310,9 @@ struct StatusRequest {
   1: bool digest
   // Also requests the node's recent history after this time, in milliseconds since the Unix epoch.
   2: optional i64 past_after_millis
+  // With digest: a position at which to take it. A node that has passed it, or does not reach it
+  // within 3 s, takes the digest of its present state.
+  3: i64 digest_position
 }
 
 struct MemberDigest {
@@ -549,6 +552,9 @@ struct StatusReply {
   140: optional BackupProgress backup
   // The namespace that this status is about; empty for default.
   150: string namespace_name
+  // Whether the digest is of the requested position. It is then the SHA-256 of the state as a
+  // snapshot, and compares only with others of that kind.
+  160: bool digest_of_snapshot
 }
 
 struct SetFaultRequest {

@@ -23,14 +23,15 @@ import picocli.CommandLine.Command;
         name = "digest",
         description = {
             "Compares digests of the nodes' complete states.",
-            "Only states at the same position can be compared. An application's replicas agree on one; for a server, "
-                    + "it retries a few times while clients write. Exit code 1 if states differ, or could not be "
-                    + "compared."
+            "The nodes take them at the same position of the log, also while clients write. Exit code 1 if states differ, or could not be compared."
         },
         footer = {"  quorate cluster digest", "  quorate cluster digest --timeout 60 --json"})
 final class ClusterDigestCommand extends ClusterCommand {
 
     private static final int ATTEMPTS_MAX = 5;
+
+    /** How long the growth of the log is measured. */
+    private static final long SAMPLE_MILLIS = 250;
 
     private static final String EQUAL = "equal";
     private static final String NOT_COMPARED = "not-compared";
@@ -43,8 +44,8 @@ final class ClusterDigestCommand extends ClusterCommand {
     private static final int TERMINAL_DIGITS = 32;
 
     @Override
-    public Integer call() {
-        NodeReplies nodes = ask();
+    public Integer call() throws InterruptedException {
+        NodeReplies nodes = ask(0);
         Optional<StatusReply> compared =
                 nodes.replies().values().stream()
                         .filter(reply -> reply.getMemberDigestsCount() > 0)
@@ -55,9 +56,9 @@ final class ClusterDigestCommand extends ClusterCommand {
     }
 
     /** One replica of an application compares all, so the others need not be asked. */
-    private NodeReplies ask() {
+    private NodeReplies ask(long position) {
         try (StatusRound round = new StatusRound(endpoints().config(), true)) {
-            return round.withoutRelays().run();
+            return round.withoutRelays().at(position).run();
         }
     }
 
@@ -126,14 +127,14 @@ final class ClusterDigestCommand extends ClusterCommand {
                 .forEach(out()::println);
     }
 
-    private int compareServers(NodeReplies first) {
+    private int compareServers(NodeReplies first) throws InterruptedException {
         NodeReplies nodes = first;
         for (int attempts = 1;
                 attempts < ATTEMPTS_MAX
                         && verdict(nodes) == Verdict.OPEN
                         && endpoints().isTimeLeft();
                 attempts++) {
-            NodeReplies later = ask();
+            NodeReplies later = ask(positions(nodes) > 1 ? positionAhead(attempts) : 0);
             // Keep the earlier replies if fewer nodes answered this time, as when the timeout was
             // nearly used up.
             nodes = later.replies().size() < nodes.replies().size() ? nodes : later;
@@ -149,6 +150,32 @@ final class ClusterDigestCommand extends ClusterCommand {
             print(nodes, verdict);
         }
         return verdict.exitCode();
+    }
+
+    /** A position that the log will reach soon, further ahead in each attempt; 0 if it rests. */
+    private long positionAhead(int attempt) throws InterruptedException {
+        long before = decided();
+        Thread.sleep(SAMPLE_MILLIS);
+        long now = decided();
+        return now > before ? now + (attempt + 1) * (now - before) : 0;
+    }
+
+    private long decided() {
+        return NodeReplies.ask(endpoints().config(), false).replies().values().stream()
+                .mapToLong(StatusReply::getDecided)
+                .max()
+                .orElse(0);
+    }
+
+    /** What two digests must share to be comparable. */
+    private record Basis(long position, boolean isOfSnapshot) {
+        static Basis of(StatusReply reply) {
+            return new Basis(reply.getDigestPosition(), reply.getDigestOfSnapshot());
+        }
+    }
+
+    private static long positions(NodeReplies nodes) {
+        return nodes.replies().values().stream().map(Basis::of).distinct().count();
     }
 
     private enum Verdict {
@@ -168,10 +195,10 @@ final class ClusterDigestCommand extends ClusterCommand {
     }
 
     private static Verdict verdict(NodeReplies nodes) {
-        Map<Long, String> byPosition = new HashMap<>();
+        Map<Basis, String> byPosition = new HashMap<>();
 
         for (StatusReply reply : nodes.replies().values()) {
-            String before = byPosition.put(reply.getDigestPosition(), hex(reply.getDigest()));
+            String before = byPosition.put(Basis.of(reply), hex(reply.getDigest()));
             if (before != null && !before.equals(hex(reply.getDigest()))) {
                 return Verdict.DIFFERENT;
             }

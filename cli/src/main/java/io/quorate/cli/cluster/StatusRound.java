@@ -8,6 +8,7 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,7 +39,7 @@ final class StatusRound implements AutoCloseable {
     private static final Executor DIAGNOSES = DaemonThreads.named("diagnose");
 
     private final KvClientConfig config;
-    private final boolean digest;
+    private final StatusRequest.Builder request = StatusRequest.newBuilder();
     private boolean isRelayed = true;
     private final SharedTimeout time = new SharedTimeout();
     private final List<KvClient> clients = new ArrayList<>();
@@ -51,7 +52,15 @@ final class StatusRound implements AutoCloseable {
 
     StatusRound(KvClientConfig config, boolean digest) {
         this.config = config;
-        this.digest = digest;
+        request.setDigest(digest);
+    }
+
+    /**
+     * Asks servers for their digests at a position that is still to come; 0 for the present one.
+     */
+    StatusRound at(long position) {
+        request.setDigestPosition(position);
+        return this;
     }
 
     /** Leaves out the members that only another member's admin port could ask. */
@@ -86,7 +95,9 @@ final class StatusRound implements AutoCloseable {
         Set<String> missed = nodes.missingMembers();
         missed.addAll(config.endpoints());
         nodes.failures().keySet().retainAll(missed);
-        if (!digest && !nodes.failures().isEmpty() && System.nanoTime() - begin > FRESH.toNanos()) {
+        if (!request.getDigest()
+                && !nodes.failures().isEmpty()
+                && System.nanoTime() - begin > FRESH.toNanos()) {
             nodes.renew(endpoint -> status(endpoint, () -> FRESH));
         }
         return nodes;
@@ -106,7 +117,7 @@ final class StatusRound implements AutoCloseable {
         try {
             KvClient client = KvClient.create(NodeRoute.parse(endpoint).in(config), timeout);
             clients.add(client);
-            return client.status(digest);
+            return client.status(request.build());
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -2,15 +2,25 @@ package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.cli.Cli;
+import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
+import io.quorate.server.node.NodeRebuild;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.peer.CurrentMembers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,6 +201,72 @@ class ClusterCommandTest {
             assertThat((List<?>) explain.json().get("nodes"))
                     .hasSize(3)
                     .noneMatch(row -> "".equals(((Map<?, ?>) row).get("explanation")));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aRebuildFindsAMemberThatIsNotInTheConfig(String engine) throws IOException {
+        try (GrowingCluster cluster =
+                GrowingCluster.start(
+                        directory,
+                        engine,
+                        "consensus.storage=wal",
+                        "storage.wal.segment_bytes=1MiB")) {
+            cluster.start(4);
+            try (KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(cluster.endpoint(1))))) {
+                admin.add(
+                        new Member(
+                                NodeId.of(4),
+                                cluster.address(4),
+                                cluster.endpoint(4),
+                                Member.Role.LEARNER),
+                        OptionalLong.empty());
+            }
+            put(cluster, "key");
+            TestNodes.await(() -> cluster.cluster("digest").exit() == 0);
+            cluster.stop(1);
+            assertThat(CurrentMembers.ask(cluster.config(1)).statuses())
+                    .extracting(StatusReply::getNode)
+                    .containsExactly(2, 3, 4);
+
+            cluster.stop(2);
+            cluster.stop(3);
+            assertThat(NodeRebuild.prepare(cluster.config(1))).isPositive();
+        }
+    }
+
+    @Test
+    void digestsAreComparedWhileClientsWrite() throws IOException {
+        AtomicBoolean isOver = new AtomicBoolean();
+        try (GrowingCluster cluster = GrowingCluster.start(directory, "raft");
+                KvClient client =
+                        KvClient.create(TestNodes.patient(List.of(cluster.endpoint(1))))) {
+            for (int writer = 0; writer < 16; writer++) {
+                writeUntil(isOver, client);
+            }
+            TestNodes.await(() -> cluster.node(1).engineStatus().orElseThrow().applied() > 500);
+            TestNodes.await(
+                    () -> {
+                        long ahead = cluster.node(1).engineStatus().orElseThrow().applied() + 300;
+                        StatusReply reply =
+                                client.status(
+                                                StatusRequest.newBuilder()
+                                                        .setDigest(true)
+                                                        .setDigestPosition(ahead)
+                                                        .build())
+                                        .join();
+                        return reply.getDigestOfSnapshot() && reply.getDigestPosition() == ahead;
+                    });
+            assertThat(cluster.cluster("digest").out()).contains("all nodes have the same state");
+            isOver.set(true);
+        }
+    }
+
+    private static void writeUntil(AtomicBoolean isOver, KvClient client) {
+        if (!isOver.get()) {
+            client.put("default", Bytes.utf8("key"), Bytes.utf8("value"))
+                    .thenRunAsync(() -> writeUntil(isOver, client));
         }
     }
 

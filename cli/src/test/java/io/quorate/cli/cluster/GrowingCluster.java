@@ -8,6 +8,7 @@ import io.quorate.cli.Cli;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
+import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.TestNodes;
@@ -48,11 +49,15 @@ final class GrowingCluster implements AutoCloseable {
 
     /** Starts a node. The one that joins lists itself as a learner beside the others. */
     void start(int id) throws IOException {
+        running.put(id, Node.start(config(id)));
+    }
+
+    NodeConfig config(int id) throws IOException {
         Path file = directory.resolve("node-" + id + ".toml");
         Files.writeString(file, toml(id));
         Config config = new ConfigReader().read(file, Map.of(), sets);
         assertThat(config.mistakes()).isEmpty();
-        running.put(id, Node.start(NodeConfigs.of(config, NodeId.of(id))));
+        return NodeConfigs.of(config, NodeId.of(id));
     }
 
     private String toml(int self) {

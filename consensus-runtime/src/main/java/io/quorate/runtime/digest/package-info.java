@@ -8,7 +8,8 @@
  *   <li>Comparing in rounds: {@code DigestSchedule} decides when, {@code Rounds} finds a position,
  *       and a {@code Round} asks each member's {@code Samples} for its {@code Sample}. {@code
  *       Verdicts} decides what counts as proof, and {@code Findings} keeps the members that differ.
- *   <li>Comparing at fixed positions: {@link IntervalDigests}, {@code DigestTally}.
+ *   <li>Comparing at fixed positions: {@link IntervalDigests}, {@code DigestTally}; at a given one:
+ *       {@link RequestedDigests}.
  *   <li>Reading a state: {@link DigestedStateMachine} pauses at the {@link DigestPositions}, and
  *       {@code StateReader} takes a {@code Fingerprint}. {@code Rejections} records which commands
  *       were rejected.

@@ -390,7 +390,11 @@ public final class KvClient implements AutoCloseable {
      * @param digest whether the node should compute a digest, which reads its entire state
      */
     public CompletableFuture<StatusReply> status(boolean digest) {
-        StatusRequest request = StatusRequest.newBuilder().setDigest(digest).build();
+        return status(StatusRequest.newBuilder().setDigest(digest).build());
+    }
+
+    /** As {@link #status(boolean)}, with all fields of the request. Internal. */
+    public CompletableFuture<StatusReply> status(StatusRequest request) {
         return calls.read(KvMethod.STATUS, request);
     }
 

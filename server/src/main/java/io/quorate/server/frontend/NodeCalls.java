@@ -1,6 +1,7 @@
 package io.quorate.server.frontend;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.Bytes;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.protocol.KvMethod;
@@ -78,14 +79,30 @@ public final class NodeCalls {
         if (!request.getDigest()) {
             return CompletableFuture.completedFuture(withoutDigest(request, addresses).build());
         }
-        return database.digest()
-                .thenApply(
-                        digest ->
-                                withoutDigest(request, addresses)
-                                        .setDigest(
-                                                ByteString.copyFrom(digest.hash().asByteBuffer()))
-                                        .setDigestPosition(digest.position())
-                                        .build());
+        return digest(request.getDigestPosition())
+                .thenApply(digest -> withoutDigest(request, addresses).mergeFrom(digest).build());
+    }
+
+    private CompletionStage<StatusReply> digest(long position) {
+        return digests.at(position)
+                .thenCompose(
+                        requested -> {
+                            if (requested.isPresent()) {
+                                return CompletableFuture.completedStage(
+                                        digestFields(position, requested.get(), true));
+                            }
+                            return database.digest()
+                                    .thenApply(
+                                            now -> digestFields(now.position(), now.hash(), false));
+                        });
+    }
+
+    private static StatusReply digestFields(long position, Bytes hash, boolean isOfSnapshot) {
+        return StatusReply.newBuilder()
+                .setDigest(ByteString.copyFrom(hash.asByteBuffer()))
+                .setDigestPosition(position)
+                .setDigestOfSnapshot(isOfSnapshot)
+                .build();
     }
 
     private StatusReply.Builder withoutDigest(StatusRequest request, MemberAddresses addresses) {
