@@ -11,6 +11,7 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.node.NodeRebuild;
+import io.quorate.server.node.NodeRejoin;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.peer.CurrentMembers;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
@@ -206,7 +208,7 @@ class ClusterCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void aRebuildFindsAMemberThatIsNotInTheConfig(String engine) throws IOException {
+    void aRebuildAndARejoinFindMembersThatAreNotInTheConfig(String engine) throws Exception {
         try (GrowingCluster cluster =
                 GrowingCluster.start(
                         directory,
@@ -222,17 +224,22 @@ class ClusterCommandTest {
                                 cluster.endpoint(4),
                                 Member.Role.LEARNER),
                         OptionalLong.empty());
+                TestNodes.await(() -> cluster.cluster("digest").exit() == 0);
+                admin.promote(NodeId.of(4), OptionalLong.empty());
+                admin.transferLeadership(Optional.of(NodeId.of(4)));
+                admin.remove(NodeId.of(2), OptionalLong.empty(), true);
+                admin.remove(NodeId.of(3), OptionalLong.empty(), true);
+                admin.demote(NodeId.of(1), OptionalLong.empty(), true);
             }
-            put(cluster, "key");
-            TestNodes.await(() -> cluster.cluster("digest").exit() == 0);
             cluster.stop(1);
-            assertThat(CurrentMembers.ask(cluster.config(1)).statuses())
-                    .extracting(StatusReply::getNode)
-                    .containsExactly(2, 3, 4);
+            assertThat(CurrentMembers.ask(cluster.config(1)).endpoints())
+                    .extracting(CurrentMembers.Endpoint::node)
+                    .containsExactly(4);
 
             cluster.stop(2);
             cluster.stop(3);
             assertThat(NodeRebuild.prepare(cluster.config(1))).isPositive();
+            assertThat(new NodeRejoin(cluster.config(1)).join()).isTrue();
         }
     }
 

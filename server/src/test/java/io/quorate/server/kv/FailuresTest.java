@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.kv.KvError;
+import io.quorate.kv.KvException;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -13,6 +15,20 @@ class FailuresTest {
 
     private static final Member LEADER =
             new Member(NodeId.of(3), "db3:7001", "db3:50051", Member.Role.VOTER);
+
+    @Test
+    void onlyAViolatedInvariantHasThatReason() {
+        assertThat(reasonOf("failed with io.quorate.kv.program.Invariant$Violation"))
+                .isEqualTo("INVARIANT_VIOLATED");
+        assertThat(reasonOf("failed with java.lang.IllegalStateException")).isEmpty();
+    }
+
+    private static String reasonOf(String stored) {
+        return new Failures(Member::clientAddress)
+                .of(new KvException(new KvError.Invalid(stored)))
+                .detail()
+                .getReason();
+    }
 
     @Test
     void clientsGetTheAddressForClients() {
