@@ -10,6 +10,7 @@ import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.runtime.group.ContactWatch;
 import io.quorate.server.node.NodeRebuild;
 import io.quorate.server.node.NodeRejoin;
 import io.quorate.server.node.TestNodes;
@@ -317,7 +318,7 @@ class ClusterCommandTest {
             String needed = Integer.toString(down % 3 + 1);
             TestNodes.await(() -> cluster.silenceMillis(down) >= 0);
             cluster.stop(down);
-            TestNodes.await(() -> cluster.silenceMillis(down) > 2_000);
+            TestNodes.await(() -> ContactWatch.isSilent(cluster.silenceMillis(down)));
             for (String command : List.of("remove", "demote")) {
                 Cli refused = cluster.cluster(command, needed);
                 assertThat(refused.err()).contains("do not answer: [" + down + "]");

@@ -16,6 +16,7 @@ import io.quorate.races.Schedules;
 import io.quorate.runtime.host.QueuedLanes;
 import io.quorate.runtime.poll.Alarm;
 import io.quorate.runtime.poll.Polls;
+import io.quorate.runtime.support.OpenResults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,11 +72,7 @@ class RetriesRaceTest {
                 });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = Polls.class,
-                    right = "results.add(new CompletableFuture<>())",
-                    wrong = "new CompletableFuture<>()"))
+    @RaceTest(@Planted(in = OpenResults.class, right = "failure = why;", wrong = ""))
     void everyWaitEnds() {
         explore(
                 100,

@@ -15,6 +15,7 @@ import io.quorate.races.RaceTest;
 import io.quorate.runtime.host.QueuedLanes;
 import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.storage.Storages;
+import io.quorate.runtime.support.OpenResults;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -79,9 +80,9 @@ class VersioningRaceTest {
                         "int count = running.commands.get() + 1; running.commands.set(count); return count"),
         @Planted(
                 in = VersionCheck.class,
-                right = "running.commands.incrementAndGet() < waits.countMax()",
+                right = "running.commands.incrementAndGet() < polls.countMax()",
                 wrong =
-                        "running.commands.get() + 1 < waits.countMax() && running.commands.incrementAndGet() > 0")
+                        "running.commands.get() + 1 < polls.countMax() && running.commands.incrementAndGet() > 0")
     })
     void commandsShareOneCheckUpToTheLimit() {
         explore(
@@ -102,11 +103,7 @@ class VersioningRaceTest {
                 });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = Polls.class,
-                    right = "results.add(new CompletableFuture<>())",
-                    wrong = "new CompletableFuture<>()"))
+    @RaceTest(@Planted(in = OpenResults.class, right = "failure = why;", wrong = ""))
     void aCommandWhoseCheckMeetsTheCloseEnds() {
         explore(
                 100,
