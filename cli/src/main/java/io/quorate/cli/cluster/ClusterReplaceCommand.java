@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.v1.NamespaceLog;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.Confirmation;
@@ -74,7 +75,8 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                         .filter(nodes -> nodes.members().table(node).isPresent());
         boolean staysLearner = learner || (!votes && managed.filter(isLearner(node)).isPresent());
         boolean isLost = !CatchUp.answers(admin, node);
-        boolean hasLostLog = !isLost && FurtherNamespaces.hasLostLog(admin, node);
+        NamespaceLog log = FurtherNamespaces.logOf(admin, node);
+        boolean hasLostLog = !isLost && log.getLost();
         FurtherNamespaces namespaces = new FurtherNamespaces(endpoints(), err());
         if (isLost || hasLostLog) {
             requireConsent(admin, node);
@@ -87,6 +89,11 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
         if (isLost) {
             demoteAndRestart(admin, node, ifVersion, managed);
         } else if (votes || staysLearner) {
+            if (!log.getProblem().isEmpty()) {
+                throw new IllegalStateException(
+                        "nothing was changed: node %s does not know its files to be lost, but %s. To replace it anyway, stop it first"
+                                .formatted(node, log.getProblem()));
+            }
             return new Result(
                     "runs and has its data; nothing was changed. To replace it, stop it first",
                     admin.members());

@@ -1,6 +1,7 @@
 package io.quorate.cli.namespace;
 
 import io.quorate.admin.v1.ListNamespacesRequest;
+import io.quorate.admin.v1.NamespaceLog;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaStatus;
@@ -47,18 +48,17 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
                 .toList();
     }
 
-    /** Whether a node that runs reports the log of its namespaces as lost. */
-    public static boolean hasLostLog(KvAdmin admin, NodeId node) {
-        return hasLostLog(overview(admin), node);
+    /** What a node reports of the log of its namespaces; nothing unless it runs. */
+    public static NamespaceLog logOf(KvAdmin admin, NodeId node) {
+        return logOf(overview(admin), node);
     }
 
-    private static boolean hasLostLog(NamespaceOverview overview, NodeId node) {
+    private static NamespaceLog logOf(NamespaceOverview overview, NodeId node) {
         return overview.getNodesList().stream()
-                .anyMatch(
-                        each ->
-                                each.getNode() == node.value()
-                                        && each.getUp()
-                                        && each.getRoom().getLog().getLost());
+                .filter(each -> each.getNode() == node.value() && each.getUp())
+                .map(each -> each.getRoom().getLog())
+                .findFirst()
+                .orElse(NamespaceLog.getDefaultInstance());
     }
 
     /** The namespaces that a node could not get back from a majority of their other replicas. */
@@ -104,7 +104,7 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
                     client.await(
                             timeout,
                             overview ->
-                                    hasLostLog(overview, node)
+                                    logOf(overview, node).getLost()
                                             ? List.of(
                                                     "node " + node + " has yet to begin a new log")
                                             : lacking(overview, node)

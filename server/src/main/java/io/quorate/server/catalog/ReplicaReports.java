@@ -32,7 +32,10 @@ public final class ReplicaReports {
     }
 
     public void setOwnLog(NamespaceLog log) {
-        ownLog = log;
+        if (!log.equals(ownLog)) {
+            ownLog = log;
+            peers.announceChange();
+        }
     }
 
     public NamespaceLog ownLog() {

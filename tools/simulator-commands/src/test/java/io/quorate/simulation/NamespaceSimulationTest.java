@@ -69,14 +69,14 @@ class NamespaceSimulationTest {
                                         "a rolled-back node serves without a peer's acknowledgement")
                                 .was("node.isAcknowledged() && catalog.hasAsked()")
                                 .is("true"),
-                        "of solo, after a client has seen"),
+                        "of rolled-back, after a client has seen"),
                 arguments(
                         in(
                                         SERVER + "catalog/Catalog",
                                         "a node ignores the deletions that its peers report")
                                 .was("reported.putAll(info.getUnconfirmedDeletionsMap());")
                                 .is(""),
-                        "of solo, after a client has seen"),
+                        "of forced-out, after a client has seen"),
                 arguments(
                         in(
                                         SERVER + "namespace/HostedReplicas",
@@ -84,7 +84,7 @@ class NamespaceSimulationTest {
                                 .was(
                                         "Tombstones.mayHaveHadClients(catalog.known(), namespace.getName())")
                                 .is("false"),
-                        "after a client has seen"),
+                        "of created-again, after a client has seen"),
                 arguments(
                         in(
                                         SERVER + "namespace/SharedLog",

@@ -46,7 +46,19 @@ public final class LoneNode {
     }
 
     public NestedNode startNested() {
-        return NestedNode.start(plan(), environment, storage, () -> 1);
+        return NestedNode.start(
+                plan(),
+                environment,
+                storage,
+                new NestedNode.LogCheck() {
+                    @Override
+                    public void accept(NestedNode.LogMark found) {}
+
+                    @Override
+                    public long number() {
+                        return 1;
+                    }
+                });
     }
 
     private ReplicaRuntime.NodePlan plan() {

@@ -66,6 +66,11 @@ class ReplicaMoverRaceTest {
         }
 
         @Override
+        public CompletionStage<?> end(int group) {
+            throw new AssertionError("no group ends");
+        }
+
+        @Override
         public CompletionStage<?> delete(int group) {
             if (calls.incrementAndGet() > 1) {
                 hasOverlapped = true;

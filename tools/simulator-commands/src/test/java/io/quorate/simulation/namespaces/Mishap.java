@@ -7,6 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -31,12 +32,12 @@ final class Mishap {
         ROLLED_BACK
     }
 
-    private static final String NAME = "solo";
     private static final long ALONE_MILLIS = 2_500;
     private static final int WRITES = 5;
 
     private final NamespaceWorld world;
     private final CatalogCommands commands;
+    private final String name;
 
     /** Each is repeated at the nodes in turn, until it returns true. */
     private final Deque<Predicate<HostingNode>> steps = new ArrayDeque<>();
@@ -52,6 +53,7 @@ final class Mishap {
     Mishap(NamespaceWorld world, CatalogCommands commands, Kind kind) {
         this.world = world;
         this.commands = commands;
+        this.name = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
         create();
         once(at -> first = entry().orElseThrow());
         switch (kind) {
@@ -83,7 +85,7 @@ final class Mishap {
     }
 
     private void create() {
-        change(catalog -> commands.create(catalog, NAME, 1), () -> entry().isPresent());
+        change(catalog -> commands.create(catalog, name, 1), () -> entry().isPresent());
         awaitWrites();
     }
 
@@ -98,7 +100,7 @@ final class Mishap {
     }
 
     private int writes() {
-        return world.clients(NAME).acknowledgedIn(entry().orElseThrow().getGroup());
+        return world.clients(name).acknowledgedIn(entry().orElseThrow().getGroup());
     }
 
     private void returnAlone(Consumer<HostingNode> stop) {
@@ -147,7 +149,7 @@ final class Mishap {
 
     private Optional<Namespace> entry() {
         return world.catalog().getNamespacesList().stream()
-                .filter(each -> each.getName().equals(NAME))
+                .filter(each -> each.getName().equals(name))
                 .findFirst();
     }
 
