@@ -1,0 +1,70 @@
+package io.quorate.backup.restore;
+
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.archive.Heartbeat;
+import io.quorate.runtime.backup.RestorePoint;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * How close a rebuilt state comes to the point that was asked for.
+ *
+ * @param until the state has every write up to this time
+ */
+public record Reach(Verdict verdict, Instant until) {
+
+    /** What the state lacks. */
+    public enum Verdict {
+        /** Nothing up to the point; for the latest state, nothing that the store knows of. */
+        COMPLETE,
+        /** The store has no sign of the group between the state and the point. */
+        UNKNOWN,
+        /** The group had later commands, which are not in the store. */
+        LOST
+    }
+
+    public static Reach of(Archive archive, StateRestore.Result state, RestorePoint point)
+            throws IOException {
+        if (state.isLatest()) {
+            return ofEnd(state.position(), state.timeMillis(), Heartbeat.lastOf(archive), point);
+        }
+        return new Reach(
+                Verdict.COMPLETE,
+                point instanceof RestorePoint.Time time
+                        ? time.last()
+                        : Instant.ofEpochMilli(state.timeMillis()));
+    }
+
+    /** For a state after which its archive has nothing. */
+    public static Reach ofEnd(
+            long position, long timeMillis, Optional<Heartbeat> last, RestorePoint point) {
+        if (last.filter(heartbeat -> heartbeat.position() > position).isPresent()) {
+            return new Reach(Verdict.LOST, Instant.ofEpochMilli(timeMillis));
+        }
+        Instant idle =
+                Instant.ofEpochMilli(
+                        Math.max(timeMillis, last.map(Heartbeat::timeMillis).orElse(0L)));
+        if (point instanceof RestorePoint.Time time) {
+            return time.last().isAfter(idle)
+                    ? new Reach(Verdict.UNKNOWN, idle)
+                    : new Reach(Verdict.COMPLETE, time.last());
+        }
+        return new Reach(Verdict.COMPLETE, idle);
+    }
+
+    /** A sentence about the backups of {@code subject}, unless they are complete. */
+    public Optional<String> warning(String subject, RestorePoint point) {
+        return switch (verdict) {
+            case COMPLETE -> Optional.empty();
+            case UNKNOWN ->
+                    Optional.of(
+                            "the backups end at %s, before %s: the store has no later sign of %s; any writes in between are lost"
+                                    .formatted(until, point, subject));
+            case LOST ->
+                    Optional.of(
+                            "the backups end at %s, but %s was written after that; those writes are lost"
+                                    .formatted(until, subject));
+        };
+    }
+}
