@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 
 /**
  * The state with which a new cluster begins from a backup: its data, without its sessions and its
@@ -46,7 +47,24 @@ public final class RestoredState {
      */
     public static void write(long position, InputStream backup, OutputStream out)
             throws IOException {
-        KvSnapshotFormat.write(new Contents(position, backup), out);
+        write(position, backup, (family, value) -> value, out);
+    }
+
+    /**
+     * Internal: also passes each value, with the name of its column family, through {@code edit}.
+     */
+    public static void write(
+            long position,
+            InputStream backup,
+            BiFunction<String, Bytes, Bytes> edit,
+            OutputStream out)
+            throws IOException {
+        KvSnapshotFormat.write(new Contents(position, backup, edit), out);
+    }
+
+    /** Internal: the column family of a program's plain table. */
+    public static String plainFamily(String program, String table) {
+        return StoredTable.plainFamily(program, table);
     }
 
     /**
@@ -85,12 +103,36 @@ public final class RestoredState {
         }
     }
 
-    private record Contents(long position, InputStream backup) implements KvContents {
+    private record Contents(
+            long position, InputStream backup, BiFunction<String, Bytes, Bytes> edit)
+            implements KvContents {
         @Override
         public void forEach(Visitor visitor) throws IOException {
             Suspender suspender = new Suspender(position, visitor);
-            KvSnapshotFormat.read(position, backup, suspender);
+            KvSnapshotFormat.read(position, backup, new Editor(edit, suspender));
             suspender.addMissingMeta();
+        }
+    }
+
+    private static final class Editor implements KvContents.Visitor {
+        private final BiFunction<String, Bytes, Bytes> edit;
+        private final KvContents.Visitor target;
+        private String family = "";
+
+        Editor(BiFunction<String, Bytes, Bytes> edit, KvContents.Visitor target) {
+            this.edit = edit;
+            this.target = target;
+        }
+
+        @Override
+        public void columnFamily(String name) throws IOException {
+            family = name;
+            target.columnFamily(name);
+        }
+
+        @Override
+        public void entry(Bytes key, Bytes value) throws IOException {
+            target.entry(key, edit.apply(family, value));
         }
     }
 

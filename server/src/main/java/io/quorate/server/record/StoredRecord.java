@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
  */
 public record StoredRecord(long revision, ByteString body) {
 
-    static StoredRecord decode(ByteBuffer record) {
+    public static StoredRecord decode(ByteBuffer record) {
         return record.hasRemaining()
                 ? new StoredRecord(record.getLong(), ByteString.copyFrom(record))
                 : new StoredRecord(0, ByteString.EMPTY);
