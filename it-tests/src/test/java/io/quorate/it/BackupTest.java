@@ -322,10 +322,7 @@ class BackupTest {
         assertThat(cluster("restore", file).err()).contains("--config").contains("--data");
         assertThat(cluster("recover", "--data", empty, "--yes").err()).contains("none of the");
         assertThat(empty).doesNotExist();
-        assertThatThrownBy(
-                        () ->
-                                ServerBackups.checked(
-                                        BackupFile.open(file, done -> {}), warning -> {}))
+        assertThatThrownBy(() -> ServerBackups.checked(BackupFile.open(file, done -> {})))
                 .hasMessageContaining("is a backup of an application");
 
         try (Storage storage = new WalStorageProvider().open(WalFolder.contextOf(used))) {

@@ -1,6 +1,6 @@
 package io.quorate.cli.backup;
 
-import io.quorate.admin.status.ShellWord;
+import io.quorate.admin.v1.Namespace;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
@@ -10,6 +10,7 @@ import io.quorate.cli.local.FolderMembers;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.Salvage;
+import io.quorate.server.catalog.CatalogInBackup;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
@@ -20,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -76,18 +79,29 @@ public final class FolderRecovery {
         if (!isCommitted()) {
             commit(file, newName, sources);
         }
-        BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}), notices);
+        BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}));
         BackupInfo info = backup.info();
         members.dropRemoved();
         members.issueCertificates().ifPresent(notices);
         List<NodeConfig> nodes = nodes();
+        RestorePlan plan =
+                RestorePlan.of(backup, saved -> salvaged(info, saved), members.config(), nodes);
         List<Restoration> restorations =
-                nodes.stream().map(node -> new Restoration(node, backup)).toList();
+                nodes.stream().map(node -> new Restoration(node, plan)).toList();
         for (NodeConfig node : nodes) {
             renameInUsers(node, info.cluster());
             new NodeFolder(node.dataDirectory()).setAside();
         }
         Restoration.runAll(restorations, done -> {});
+        plan.states()
+                .forEach(
+                        (name, state) ->
+                                notices.accept(
+                                        "namespace "
+                                                + name
+                                                + " continues from position "
+                                                + state.position()));
+        plan.warning().ifPresent(notices);
         Path kept = unusedName(info.cluster() + "-" + info.position());
         DurableFiles.move(file, kept);
         return new Result(kept, info, name());
@@ -102,9 +116,7 @@ public final class FolderRecovery {
                         .filter(node -> sources.isEmpty() || sources.contains(node.self()))
                         .toList();
         Salvage salvage = ServerBackups.salvage(file, survivors, Optional.empty(), notices);
-        for (String namespace : new NamespaceSalvage(nodes()).names()) {
-            salvage(namespace, survivors);
-        }
+        salvageNamespaces(BackupFile.open(file, done -> {}), survivors);
         try {
             members.rename(newName, salvage.info().engine());
         } catch (IOException e) {
@@ -117,15 +129,43 @@ public final class FolderRecovery {
     }
 
     /**
-     * The new cluster cannot use a namespace's old files, so its state is saved beside the config.
+     * The new cluster cannot use the namespaces' old files, so their states are saved beside the
+     * config.
      */
-    private void salvage(String namespace, List<NodeConfig> survivors) throws IOException {
-        Path file = unusedName(name() + "-namespace-" + namespace);
+    private void salvageNamespaces(BackupFile backup, List<NodeConfig> survivors)
+            throws IOException {
+        Set<String> unlisted = new TreeSet<>(new NamespaceSalvage(survivors).names());
+        for (Namespace entry : CatalogInBackup.read(backup).getNamespacesList()) {
+            Path file = fileOf(backup.info(), entry);
+            if (Files.exists(file)) {
+                DurableFiles.move(file, unusedName(name() + "-namespace-" + entry.getName()));
+            }
+            if (new NamespaceSalvage(survivors).has(entry)) {
+                unlisted.remove(entry.getName());
+                salvage(entry.getName(), survivors, file);
+            }
+        }
+        for (String namespace : unlisted) {
+            salvage(namespace, survivors, unusedName(name() + "-unlisted-" + namespace));
+        }
+    }
+
+    private Path fileOf(BackupInfo ofDefault, Namespace entry) {
+        return folder.path()
+                .resolve(ofDefault.cluster() + "-namespace-" + entry.getName() + ".backup");
+    }
+
+    private Optional<NamespaceState> salvaged(BackupInfo ofDefault, Namespace entry)
+            throws IOException {
+        Path file = fileOf(ofDefault, entry);
+        return Files.exists(file) ? Optional.of(NamespaceState.inFile(file)) : Optional.empty();
+    }
+
+    private void salvage(String namespace, List<NodeConfig> survivors, Path file)
+            throws IOException {
         try {
             ServerBackups.salvage(file, survivors, Optional.of(namespace), notices);
-            notices.accept(
-                    "namespace %s is saved; once the cluster runs: quorate namespace delete %s, and then: quorate namespace create %s --from-file %s"
-                            .formatted(namespace, namespace, namespace, ShellWord.of(file)));
+            notices.accept("namespace " + namespace + " is saved in " + file);
         } catch (IllegalStateException | ConsensusException e) {
             notices.accept(
                     "namespace "

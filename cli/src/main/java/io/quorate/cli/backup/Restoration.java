@@ -1,5 +1,6 @@
 package io.quorate.cli.backup;
 
+import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import io.quorate.api.Beginning;
 import io.quorate.api.EngineProvider;
@@ -18,10 +19,14 @@ import io.quorate.kv.state.RestoredState;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.SetAside;
+import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.generation.FirstStorage;
+import io.quorate.server.catalog.CatalogInBackup;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
+import io.quorate.server.namespace.UploadedBackups;
 import io.quorate.server.node.Node;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -32,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -39,7 +45,8 @@ import java.util.function.LongConsumer;
 /**
  * Creates the data directory of a node of a new cluster from a backup. The directory may exist
  * already, for example as a link or a mount point. Everything is written into a staging folder
- * inside it, and moved into place only when it is complete.
+ * inside it, and moved into place only when it is complete. The log moves last, after the backups
+ * of the namespaces that the node is to found.
  */
 public final class Restoration {
     private static final String STAGING = ".restoring";
@@ -51,6 +58,7 @@ public final class Restoration {
     private static final Set<String> IGNORED = Set.of(STAGING, "lost+found");
 
     private final NodeConfig config;
+    private final RestorePlan plan;
     private final BackupFile backup;
     private final Path target;
     private final Path staging;
@@ -59,13 +67,14 @@ public final class Restoration {
     /**
      * @throws IllegalArgumentException if a node with this config cannot be restored
      */
-    public Restoration(NodeConfig config, BackupFile backup) {
-        this(config, backup, Folders::remove);
+    public Restoration(NodeConfig config, RestorePlan plan) {
+        this(config, plan, Folders::remove);
     }
 
-    Restoration(NodeConfig config, BackupFile backup, Consumer<Path> removeFolder) {
+    Restoration(NodeConfig config, RestorePlan plan, Consumer<Path> removeFolder) {
         this.config = config;
-        this.backup = backup;
+        this.plan = plan;
+        this.backup = plan.backup();
         this.target = config.dataDirectory().toAbsolutePath();
         this.staging = target.resolve(STAGING);
         this.removeFolder = removeFolder;
@@ -102,6 +111,14 @@ public final class Restoration {
     public static boolean isUnfinished(Path directory) {
         return Files.exists(directory.resolve(STAGING))
                 && !Files.exists(directory.resolve(NodeConfig.CONSENSUS_FOLDER))
+                && !Files.exists(directory.resolve(NodeConfig.STORE_FOLDER));
+    }
+
+    /** Whether a directory has a restored log, on which no node has run yet. */
+    public static boolean isUnused(Path directory) {
+        NodeFolder folder = new NodeFolder(directory);
+        return folder.hasLog()
+                && !folder.hasMarker()
                 && !Files.exists(directory.resolve(NodeConfig.STORE_FOLDER));
     }
 
@@ -152,7 +169,10 @@ public final class Restoration {
 
     private String backupId() {
         BackupInfo info = backup.info();
-        return info.cluster() + " " + info.position() + " " + info.timeMillis();
+        String id = info.cluster() + " " + info.position() + " " + info.timeMillis();
+        return plan.states().isEmpty()
+                ? id
+                : id + " " + Hashing.sha256().hashBytes(plan.catalog().toByteArray());
     }
 
     /** Writes the marker file, which keeps the node from starting until it is fully restored. */
@@ -211,15 +231,49 @@ public final class Restoration {
             if (Files.exists(published)) {
                 throw notEmpty();
             }
+            writeNamespaces();
             DurableFiles.move(staged, published);
             return published;
         } catch (IOException | RuntimeException e) {
+            if (hasUnfinishedNamespaces()) {
+                Folders.remove(namespaces());
+            }
             removeStaging();
             if (isNew && !Files.exists(staging)) {
                 Files.deleteIfExists(target);
             }
             throw e;
         }
+    }
+
+    private Path namespaces() {
+        return target.resolve(NodeConfig.NAMESPACES_FOLDER);
+    }
+
+    private void writeNamespaces() throws IOException {
+        if (hasUnfinishedNamespaces()) {
+            DurableFiles.deleteTree(namespaces());
+        }
+        Path staged = staging.resolve("node").resolve(NodeConfig.NAMESPACES_FOLDER);
+        for (Map.Entry<Integer, Path> each : plan.filesOf(config.self()).entrySet()) {
+            DurableFiles.createDirectories(staged);
+            try (StagedFile copy =
+                    new StagedFile(staged.resolve(each.getKey() + UploadedBackups.SUFFIX))) {
+                Files.copy(each.getValue(), copy.out());
+                copy.publish();
+            }
+        }
+        if (Files.exists(staged)) {
+            DurableFiles.move(staged, namespaces());
+        }
+    }
+
+    /** Whether the folder of the namespaces has only what an interrupted restore has put there. */
+    private boolean hasUnfinishedNamespaces() throws IOException {
+        return isUnfinished(target)
+                && Files.isDirectory(namespaces())
+                && MoreFiles.listFiles(namespaces()).stream()
+                        .allMatch(file -> file.toString().endsWith(UploadedBackups.SUFFIX));
     }
 
     private void removeStaging() {
@@ -239,12 +293,14 @@ public final class Restoration {
     }
 
     private boolean isEmpty() throws IOException {
+        boolean isRepeated = hasUnfinishedNamespaces();
         return !Files.exists(target)
                 || MoreFiles.listFiles(target).stream()
                         .allMatch(
                                 file ->
                                         IGNORED.contains(file.getFileName().toString())
-                                                || SetAside.isSetAside(file));
+                                                || SetAside.isSetAside(file)
+                                                || (isRepeated && file.equals(namespaces())));
     }
 
     /** Writes the engine's first log records, and the {@link RestoredState} as a snapshot. */
@@ -285,7 +341,7 @@ public final class Restoration {
 
     private void writeState(OutputStream out, LongConsumer progress) throws IOException {
         try (InputStream saved = backup.state(progress)) {
-            RestoredState.write(backup.info().position(), saved, out);
+            CatalogInBackup.restore(backup.info().position(), saved, plan.catalog(), out);
         }
     }
 }

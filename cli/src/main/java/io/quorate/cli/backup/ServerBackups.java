@@ -1,9 +1,5 @@
 package io.quorate.cli.backup;
 
-import io.quorate.api.Bytes;
-import io.quorate.kv.ColumnFamilies;
-import io.quorate.kv.KvContents;
-import io.quorate.kv.KvSnapshotFormat;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSource;
@@ -11,12 +7,11 @@ import io.quorate.runtime.backup.BackupWriter;
 import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
 import io.quorate.runtime.backup.StagedFile;
+import io.quorate.server.catalog.CatalogInBackup;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.namespace.NamespaceSalvage;
 import io.quorate.server.node.SalvagedState;
-import io.quorate.server.peer.Features;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,14 +25,11 @@ public final class ServerBackups {
     /**
      * Refuses a backup that a server cannot restore. A valid checksum is not enough, since another
      * version of Quorate may have written the state in another format.
-     *
-     * @param warnings is told if the state has a catalog of namespaces, whose data it lacks
      */
-    public static BackupFile checked(BackupFile backup, Consumer<String> warnings)
-            throws IOException {
+    public static BackupFile checked(BackupFile backup) throws IOException {
         backup.requireKind(false);
-        try (InputStream in = backup.state(done -> {})) {
-            KvSnapshotFormat.read(backup.info().position(), in, new CatalogSearch(warnings));
+        try {
+            CatalogInBackup.read(backup);
         } catch (IOException e) {
             throw new IOException(backup.path() + " cannot be restored: " + e.getMessage(), e);
         }
@@ -87,20 +79,5 @@ public final class ServerBackups {
                     state.timeMillis(),
                     state.nodes());
         }
-    }
-
-    /** {@link KvSnapshotFormat#read} checks the order of families and keys itself. */
-    private record CatalogSearch(Consumer<String> warnings) implements KvContents.Visitor {
-        @Override
-        public void columnFamily(String name) {
-            if (name.startsWith(ColumnFamilies.HIDDEN_PREFIX)
-                    && name.contains(Features.CATALOG_PROGRAM)) {
-                warnings.accept(
-                        "the saved cluster had further namespaces, whose data this state lacks. Once the cluster runs, delete each, and create it again by 'quorate namespace create --from' or '--from-file'");
-            }
-        }
-
-        @Override
-        public void entry(Bytes key, Bytes value) {}
     }
 }

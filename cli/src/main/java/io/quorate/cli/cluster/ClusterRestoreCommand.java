@@ -4,12 +4,18 @@ import io.quorate.admin.json.Json;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.api.support.OpenParts;
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.restore.Reach;
 import io.quorate.cli.backup.ArchiveOptions;
+import io.quorate.cli.backup.ArchivedCluster;
 import io.quorate.cli.backup.BackupInput;
 import io.quorate.cli.backup.BackupStore;
-import io.quorate.cli.backup.OpenArchive;
+import io.quorate.cli.backup.NamespaceChoices;
+import io.quorate.cli.backup.NamespaceState;
 import io.quorate.cli.backup.Restoration;
+import io.quorate.cli.backup.RestorePlan;
 import io.quorate.cli.backup.RestorePointConverter;
+import io.quorate.cli.backup.RestoreReport;
 import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.command.ConfigFiles;
@@ -22,9 +28,9 @@ import io.quorate.cli.command.Warning;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
-import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.restore.DataFolders;
 import io.quorate.server.config.Config;
+import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,10 +50,10 @@ import picocli.CommandLine.Parameters;
         description = {
             "Creates the data directories of a new cluster, or a standalone node, from a backup.",
             "No node of the new cluster may run meanwhile. If they are on several machines, do it"
-                    + " for EVERY node, from the same file, before any of them is started: nodes"
+                    + " for EVERY node, from the same backup, before any of them is started: nodes"
                     + " without it could begin with an empty state. Engine, transport and store may differ from those of the saved"
                     + " cluster; the name must differ.",
-            "From scheduled backups, --at rebuilds the state of any second. For several machines, write it to one file by 'quorate cluster backup fetch'.",
+            "From scheduled backups, --at rebuilds the state of any second, with all namespaces and their options. A file has one namespace; name those of the others by --with.",
             "Versions, etcd's revisions and generated ids continue far above those of the saved"
                     + " cluster, so none is given out twice. Sessions end, and watchers are told to"
                     + " read again. Counters that applications keep in values go back.",
@@ -58,6 +64,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  quorate cluster restore monday.backup --config new/quorate.toml",
             "  quorate cluster restore monday.backup --config new/quorate.toml --node 2 --json",
+            "  quorate cluster restore monday.backup --with shop=shop.backup --config new/quorate.toml",
             "  quorate cluster restore monday.backup --data data-1 data-2 data-3",
             "  quorate cluster restore --at 2027-01-31T14:05:09Z --identity backup.key --config new/quorate.toml",
             "  quorate cluster restore s3://backups/shop --at latest --identity backup.key --data data-1"
@@ -96,6 +103,8 @@ final class ClusterRestoreCommand extends ClusterCommand {
             description = "Only this member (default: all, if all are on this machine).")
     private @Nullable String node;
 
+    @Mixin private NamespaceChoices namespaces = new NamespaceChoices();
+
     @Mixin private SetOption overrides = new SetOption();
 
     @Mixin private DataOption data = new DataOption();
@@ -110,11 +119,21 @@ final class ClusterRestoreCommand extends ClusterCommand {
     /** What the backup was read from, for the report. */
     private String origin = "";
 
+    /** Empty if that is a file. */
+    private Optional<ArchivedCluster> archived = Optional.empty();
+
     @Override
     public Integer call() throws IOException {
         try (OpenParts temporary = new OpenParts()) {
             if (data.isGiven()) {
-                DataFolders folders = data.folders(given(), "--config", "--node", "--set");
+                DataFolders folders =
+                        data.folders(
+                                given(),
+                                "--config",
+                                "--node",
+                                "--set",
+                                NamespaceChoices.WITH,
+                                NamespaceChoices.WITHOUT);
                 restoreApplication(folders, read(Optional.empty(), temporary));
             } else if (configFile != null) {
                 given().refuse("is for an application's --data", SET_ASIDE, "--group");
@@ -135,7 +154,8 @@ final class ClusterRestoreCommand extends ClusterCommand {
      */
     private BackupFile read(Optional<Config> config, OpenParts temporary) throws IOException {
         if (source == null || !BackupInput.isFile(source)) {
-            return BackupInput.open(rebuild(config, temporary), err());
+            archived = Optional.of(rebuild(config, temporary));
+            return archived.get().backup();
         }
         given().refuse(
                         "is for scheduled backups, but " + source + " is no folder or URL",
@@ -150,7 +170,8 @@ final class ClusterRestoreCommand extends ClusterCommand {
                 : BackupInput.open(Path.of(source), err());
     }
 
-    private Path rebuild(Optional<Config> config, OpenParts temporary) throws IOException {
+    private ArchivedCluster rebuild(Optional<Config> config, OpenParts temporary)
+            throws IOException {
         if (point == null) {
             throw new UsageException(
                     source == null
@@ -159,21 +180,11 @@ final class ClusterRestoreCommand extends ClusterCommand {
                                     + " is a folder or URL, and not a backup; choose a state of its scheduled backups by "
                                     + AT);
         }
-        Path file =
-                temporary
-                        .add(new ScratchFolder(archive.scratch()))
-                        .path()
-                        .resolve("rebuilt.backup");
-        try (BackupStore store = archive.store(source, config);
-                StagedFile staged = new StagedFile(file);
-                OpenArchive open =
-                        archive.open(
-                                store.archive(archive.of(), groupInStore(), Optional.empty()),
-                                err())) {
-            origin = store.location();
-            open.save(point, staged);
-        }
-        return file;
+        Path scratch = temporary.add(new ScratchFolder(archive.scratch())).path();
+        BackupStore store = temporary.add(archive.store(source, config));
+        origin = store.location();
+        Archive chosen = store.archive(archive.of(), groupInStore(), Optional.empty());
+        return new ArchivedCluster(chosen, point, archive, scratch, err());
     }
 
     /** The group to restore to is also the saved one, unless --of names that. */
@@ -207,21 +218,20 @@ final class ClusterRestoreCommand extends ClusterCommand {
         List<NodeConfig> nodes = nodes(given);
         if (point instanceof RestorePoint.Latest && nodes.size() < given.members().size()) {
             err().println(
-                            "warning: the latest state may change; restore the other nodes --at the position that is printed below");
+                            "warning: the latest state may change while the saved cluster runs; in that case, restore all nodes --at the same time");
         }
-        BackupFile backup =
-                ServerBackups.checked(
-                        read(Optional.of(given), temporary), text -> Warning.print(err(), text));
+        RestorePlan plan =
+                plan(ServerBackups.checked(read(Optional.of(given), temporary)), given, nodes);
         // Validate all nodes before the first one is written.
         List<Restoration> restorations =
                 UsageException.ifInvalid(
-                        () -> nodes.stream().map(each -> new Restoration(each, backup)).toList());
+                        () -> nodes.stream().map(each -> new Restoration(each, plan)).toList());
         if (nodes.stream().anyMatch(NodeConfig::allowsDowngrade)) {
             err().println(
                             "warning: releases before 0.4.0 cannot open a restored cluster, despite kv.allow_downgrade; to go back to one, restore with its own command");
         }
         ProgressLine writing = new ProgressLine(err(), "bytes written");
-        long size = backup.info().size();
+        long size = plan.backup().info().size();
         long total = size * restorations.size();
         if (node == null) {
             Restoration.runAll(restorations, done -> writing.update(done, total, ""));
@@ -229,12 +239,32 @@ final class ClusterRestoreCommand extends ClusterCommand {
             restorations.get(0).run(done -> writing.update(done, total, ""));
         }
         writing.end(total, total);
-        print(backup.info(), nodes, nodes.size() >= given.members().size());
+        plan.warning().ifPresent(text -> Warning.print(err(), text));
+        print(plan, nodes, nodes.size() >= given.members().size());
     }
 
-    private void print(BackupInfo info, List<NodeConfig> nodes, boolean isComplete) {
+    private RestorePlan plan(BackupFile backup, Config given, List<NodeConfig> nodes)
+            throws IOException {
+        if (nodes.get(0).mode() == DeploymentMode.STANDALONE) {
+            given().refuse(
+                            "is for a cluster: a standalone node has no further namespaces",
+                            NamespaceChoices.WITH,
+                            NamespaceChoices.WITHOUT);
+            return RestorePlan.ofDefault(backup);
+        }
+        NamespaceState.Source stored =
+                archived.isPresent() ? archived.get().namespaces() : saved -> Optional.empty();
+        return RestorePlan.of(backup, namespaces.before(stored, backup), given, nodes);
+    }
+
+    private void print(RestorePlan plan, List<NodeConfig> nodes, boolean isComplete) {
+        BackupInfo info = plan.backup().info();
+        Reach reach = archived.map(ArchivedCluster::reach).orElse(Reach.ofFile(info));
+        RestoreReport report = new RestoreReport(plan);
         if (json()) {
-            out().println(json(info, nodes));
+            out().println(
+                            RestoreReport.add(reach, json(info, nodes))
+                                    .put("namespaces", report.json()));
             return;
         }
         for (NodeConfig each : nodes) {
@@ -242,6 +272,10 @@ final class ClusterRestoreCommand extends ClusterCommand {
                             "node %s of cluster %s begins with the state of cluster %s as of position %s%n",
                             each.self(), each.cluster(), info.cluster(), info.position());
         }
+        if (archived.isPresent()) {
+            out().println("namespace default " + RestoreReport.text(reach));
+        }
+        report.lines().forEach(out()::println);
         if (!isComplete) {
             out().println("do the same for all its nodes before any of them is started");
         }

@@ -134,8 +134,7 @@ final class SourceOptions {
             }
         }
         return ServerBackups.checked(
-                BackupInput.open(file == null ? built.toString() : file, scratch, err),
-                onlyForClusters -> {});
+                BackupInput.open(file == null ? built.toString() : file, scratch, err));
     }
 
     private Optional<String> further() {

@@ -46,7 +46,7 @@ class RestorationTest {
 
         new Restoration(
                         node,
-                        ServerBackups.checked(BackupFile.open(file, done -> {}), warning -> {}),
+                        RestorePlan.ofDefault(BackupFile.open(file, done -> {})),
                         staging -> {
                             throw new UncheckedIOException(new IOException("in use"));
                         })

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.NodeId;
 import io.quorate.cli.Cli;
 import io.quorate.cli.backup.Restoration;
+import io.quorate.cli.backup.RestorePlan;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.local.LocalClusterConfig;
 import io.quorate.runtime.backup.BackupFile;
@@ -245,13 +246,12 @@ class BackupCommandsTest {
         Path config = folder.resolve("quorate.toml");
         Files.writeString(config, newCluster(folder, "all", "raft"));
         Config read = new ConfigReader().read(config, Map.of(), List.of());
-        BackupFile backup =
-                ServerBackups.checked(BackupFile.open(small, done -> {}), warning -> {});
+        BackupFile backup = ServerBackups.checked(BackupFile.open(small, done -> {}));
         List<Restoration> nodes = new ArrayList<>();
         List<Path> data = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             NodeConfig node = NodeConfigs.of(read, NodeId.of(id));
-            nodes.add(new Restoration(node, backup));
+            nodes.add(new Restoration(node, RestorePlan.ofDefault(backup)));
             data.add(node.dataDirectory());
         }
         long first = backup.info().size();

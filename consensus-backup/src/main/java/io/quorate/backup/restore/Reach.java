@@ -2,6 +2,7 @@ package io.quorate.backup.restore;
 
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.Heartbeat;
+import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
 import java.io.IOException;
 import java.time.Instant;
@@ -34,6 +35,10 @@ public record Reach(Verdict verdict, Instant until) {
                 point instanceof RestorePoint.Time time
                         ? time.last()
                         : Instant.ofEpochMilli(state.timeMillis()));
+    }
+
+    public static Reach ofFile(BackupInfo info) {
+        return new Reach(Verdict.COMPLETE, Instant.ofEpochMilli(info.timeMillis()));
     }
 
     /** For a state after which its archive has nothing. */

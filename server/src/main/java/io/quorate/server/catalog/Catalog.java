@@ -186,9 +186,10 @@ public final class Catalog implements NodeService, NodeInfoPart {
                     NamespaceCatalog.parseFrom(record.body()).toBuilder()
                             .setRevision(record.revision());
             if (store.isFromBackup(record.revision())) {
-                // The next change stores it.
+                // An entry that is not ready may yet serve here. The next change stores it.
                 catalog.setRestoredGroups(
                         catalog.getNamespacesList().stream()
+                                .takeWhile(Namespace::getReady)
                                 .mapToInt(Namespace::getGroup)
                                 .max()
                                 .orElse(0));

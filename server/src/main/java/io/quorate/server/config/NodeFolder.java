@@ -121,7 +121,7 @@ public final class NodeFolder {
      * Whether the folder has the marker file that {@link #startedBy} writes. Older releases do not
      * write it.
      */
-    boolean hasMarker() {
+    public boolean hasMarker() {
         return Files.exists(marker());
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.server.namespace;
 
+import io.quorate.admin.v1.Namespace;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.runtime.backup.RestorePoint;
@@ -36,6 +37,16 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
     /** The namespaces of which any of the nodes has a folder. */
     public Set<String> names() throws IOException {
         return newestByName().keySet();
+    }
+
+    /**
+     * Whether the files under a namespace's name are its own, and not those of a deleted or a later
+     * one.
+     */
+    public boolean has(Namespace entry) throws IOException {
+        return find(entry.getName())
+                .filter(found -> found.owner().id() == entry.getId())
+                .isPresent();
     }
 
     /**

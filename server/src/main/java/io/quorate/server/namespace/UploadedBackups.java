@@ -21,14 +21,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The backups with which this node is to found namespaces, each in a file {@code GROUP.backup}.
- * Thread-safe.
+ * The backups with which this node is to found namespaces, each in a file {@code GROUP.backup}. A
+ * client uploads it, or a restore of the cluster has put it there. Thread-safe.
  *
  * <p>Invariant: the file is durable before the group is stored, and is deleted once the group's log
- * has the state. So a group that has both has never run, and must be founded again.
+ * has the state and its folder exists. So a group that has both has never run, and must be founded
+ * again.
  */
-final class UploadedBackups {
-    private static final String SUFFIX = ".backup";
+public final class UploadedBackups {
+    public static final String SUFFIX = ".backup";
 
     private final NestedNode node;
     private final NodeConfig config;
@@ -106,7 +107,6 @@ final class UploadedBackups {
                         RestoredState.write(position, state, out);
                     }
                 });
-        delete(group);
     }
 
     private BackupFile verified(Namespace namespace, Runnable progress) throws IOException {

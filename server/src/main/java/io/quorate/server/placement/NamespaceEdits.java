@@ -110,7 +110,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
     }
 
     /** The nodes' groups count too, since the catalog may come from an older backup. */
-    private int nextGroup(NamespaceCatalog.Builder catalog) {
+    int nextGroup(NamespaceCatalog.Builder catalog) {
         int highest =
                 Stream.of(
                                 catalog.getNamespacesList().stream().map(Namespace::getGroup),

@@ -1,0 +1,80 @@
+package io.quorate.cli.backup;
+
+import com.google.common.collect.Iterables;
+import io.quorate.admin.v1.Namespace;
+import io.quorate.cli.command.UsageException;
+import io.quorate.runtime.backup.BackupFile;
+import io.quorate.server.catalog.CatalogInBackup;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import picocli.CommandLine.Option;
+
+/** The options with which a restore takes some namespaces from files, or leaves them out. */
+public final class NamespaceChoices {
+    public static final String WITH = "--with";
+    public static final String WITHOUT = "--without";
+
+    @Option(
+            names = WITH,
+            paramLabel = "NAME=FILE",
+            description = "Takes this namespace from a backup file. May be repeated.")
+    private Map<String, Path> files = new TreeMap<>();
+
+    @Option(
+            names = WITHOUT,
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "Leaves these namespaces without data, such as those whose backups are damaged.")
+    private List<String> leftOut = new ArrayList<>();
+
+    /**
+     * @param backup that of {@code default}
+     * @param others for the namespaces that no option names
+     */
+    public NamespaceState.Source before(NamespaceState.Source others, BackupFile backup)
+            throws IOException {
+        if (!files.isEmpty() || !leftOut.isEmpty()) {
+            validate(
+                    CatalogInBackup.read(backup).getNamespacesList().stream()
+                            .map(Namespace::getName)
+                            .toList());
+        }
+        return saved -> {
+            Path file = files.get(saved.getName());
+            if (file != null) {
+                return Optional.of(NamespaceState.inFile(file));
+            }
+            return leftOut.contains(saved.getName()) ? Optional.empty() : find(others, saved);
+        };
+    }
+
+    private void validate(List<String> saved) {
+        for (String name : Iterables.concat(files.keySet(), leftOut)) {
+            if (!saved.contains(name)) {
+                throw new UsageException(
+                        "the saved cluster has no further namespace " + name + "; it has " + saved);
+            }
+            if (files.containsKey(name) && leftOut.contains(name)) {
+                throw new UsageException("both " + WITH + " and " + WITHOUT + " name " + name);
+            }
+        }
+    }
+
+    private static Optional<NamespaceState> find(NamespaceState.Source source, Namespace saved)
+            throws IOException {
+        try {
+            return source.find(saved);
+        } catch (IOException e) {
+            throw new IOException(
+                    "namespace %1$s: %2$s%nNo node was written. Save another state of it by 'quorate cluster backup fetch FILE --namespace %1$s --at POINT', and add --with %1$s=FILE; or add --without %1$s"
+                            .formatted(saved.getName(), e.getMessage()),
+                    e);
+        }
+    }
+}
