@@ -4,6 +4,7 @@ import io.quorate.admin.status.ShellWord;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.api.support.TypedText;
+import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ProtocolNames;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
@@ -12,12 +13,14 @@ import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,6 +30,7 @@ import picocli.CommandLine.Spec;
 /** The options that select a config file, override its settings, and select a node in it. */
 final class NodeOptions {
 
+    private static final String FALLBACK = "--fallback-data-dir";
     private static final String CONFIG_VARIABLE = "CONFIG_PATH";
 
     @Option(
@@ -55,6 +59,13 @@ final class NodeOptions {
                     "The protocol of --port, and of the client addresses in another program's "
                             + "config: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private String protocol = ClientProtocols.MAIN;
+
+    @Option(
+            names = FALLBACK,
+            paramLabel = "DIR",
+            description =
+                    "For a service's unit: takes the place of server.data_dir if the node has files there, or cannot create any in that.")
+    private @Nullable Path fallback;
 
     @Mixin private SetOption overrides = new SetOption();
 
@@ -94,6 +105,9 @@ final class NodeOptions {
         if (!protocol.equals(ClientProtocols.MAIN)) {
             words.addAll(List.of("--protocol", protocol));
         }
+        if (fallback != null) {
+            words.addAll(List.of(FALLBACK, fallback.toAbsolutePath()));
+        }
         for (String set : overrides.all()) {
             words.addAll(List.of("--set", masked(set)));
         }
@@ -115,7 +129,11 @@ final class NodeOptions {
                                 environment,
                                 overrides.all(),
                                 protocol,
-                                this::portSets);
+                                read ->
+                                        Stream.concat(
+                                                        portSets(read).stream(),
+                                                        fallbackSet(read).stream())
+                                                .toList());
         if (port == null && !protocol.equals(ClientProtocols.MAIN) && !isServed(config)) {
             Warning.print(
                     command.commandLine().getErr(),
@@ -129,6 +147,35 @@ final class NodeOptions {
         return !config.values().getOrDefault(ClientProtocols.listenKey(protocol), "").isEmpty()
                 || config.members().stream()
                         .anyMatch(member -> !member.clientAddress(protocol).isEmpty());
+    }
+
+    private Optional<String> fallbackSet(Config config) {
+        if (fallback == null || !config.mistakes().isEmpty() || node(config).isEmpty()) {
+            return Optional.empty();
+        }
+        NodeId self = node(config).orElseThrow();
+        Path configured = ConfigFiles.nodeConfig(config, self).dataDirectory().toAbsolutePath();
+        Path other = fallback.toAbsolutePath();
+        if (!new FallbackFolder(configured, other.resolve("node-" + self)).isNeeded()) {
+            return Optional.empty();
+        }
+        Warning.print(
+                command.commandLine().getErr(),
+                "node %s keeps its files in %s, but restore and salvage look in %s; set server.data_dir to %2$s in the config"
+                        .formatted(self, other, configured));
+        return Optional.of("server.data_dir=" + other);
+    }
+
+    /** Where a node's files are by the config file alone. */
+    Optional<Path> folderByFile(NodeId self) {
+        return file().filter(Files::isRegularFile)
+                .map(
+                        path ->
+                                new ConfigReader()
+                                        .readFile(path, System.getenv())
+                                        .values()
+                                        .get("server.data_dir"))
+                .map(data -> Path.of(data, "node-" + self));
     }
 
     private List<String> portSets(Config config) {

@@ -106,6 +106,7 @@ final class ServeCommand extends BaseCommand {
         NodeConfig config = ConfigFiles.nodeConfig(given, self);
         requireNetworkTransport(config);
         requireFinishedRestore(config);
+        requireNoRestoreElsewhere(config);
         Logging.apply(LogConfig.of(given));
         return config;
     }
@@ -246,6 +247,22 @@ final class ServeCommand extends BaseCommand {
             throw new UsageException(
                     "a restore into %s was cut short: repeat it: quorate cluster restore FILE%s --node %s"
                             .formatted(config.dataDirectory(), file, config.self()));
+        }
+    }
+
+    /**
+     * Refuses to begin with nothing where an override, which a restore did not have, hides its
+     * result.
+     */
+    private void requireNoRestoreElsewhere(NodeConfig config) {
+        if (new NodeFolder(config.dataDirectory()).isEmpty()) {
+            Optional<Path> restored =
+                    options.folderByFile(config.self()).filter(Restoration::isUnused);
+            if (restored.isPresent()) {
+                throw new UsageException(
+                        "node %s was restored into %s, but would begin with nothing in %s: move the folder there, and correct server.data_dir in the config file"
+                                .formatted(config.self(), restored.get(), config.dataDirectory()));
+            }
         }
     }
 
