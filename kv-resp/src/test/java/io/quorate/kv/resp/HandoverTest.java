@@ -3,6 +3,7 @@ package io.quorate.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.resp.TestFrontEnd.Peer;
+import io.quorate.kv.resp.program.roster.Roster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,16 @@ class HandoverTest {
         Peer peer = frontEnd.connect();
         assertThat(peer.ask(request)).isEmpty();
         return peer;
+    }
+
+    private void loseFollowerForLong() {
+        leader.loseOtherNodes();
+        passClusterMillis(Roster.HOLD_MILLIS);
+    }
+
+    private void passClusterMillis(long millis) {
+        leader.node.tick(0);
+        leader.node.tick(millis);
     }
 
     @ParameterizedTest
@@ -78,9 +89,7 @@ class HandoverTest {
     @CsvSource({
         "blpop k 0, rpush k x y z, lrange k 0 -1",
         "blmpop 0 1 k right count 2, rpush k x y z, lrange k 0 -1",
-        "blmove k d left right 0, rpush k x y z, lrange k 0 -1",
         "bzpopmin k 0, zadd k 1 x 2 y, zrange k 0 -1 withscores",
-        "xreadgroup group g c block 0 streams s >, xadd s 1 f v, xreadgroup group g d streams s >",
         "xreadgroup group g c noack block 0 streams s >, xadd s 1 f v, xreadgroup group g d streams s >"
     })
     void whatADeadNodeWasHandedGoesBack(String request, String fill, String read) {
@@ -91,7 +100,7 @@ class HandoverTest {
         block(follower, request);
         producer.ask(fill);
 
-        leader.loseOtherNodes();
+        loseFollowerForLong();
 
         assertThat(producer.ask(read, "exists d")).isEqualTo(elsewhere.ask(read, "exists d"));
     }
@@ -102,7 +111,7 @@ class HandoverTest {
         Peer other = block(leader, "blpop k 0");
         producer.ask("rpush k x");
 
-        leader.loseOtherNodes();
+        loseFollowerForLong();
 
         assertThat(other.replies()).isEqualTo("*2 $1 k $1 x");
         assertThat(worker.replies()).isEmpty();
@@ -140,7 +149,7 @@ class HandoverTest {
     void aTimeoutDoesNotWaitLongForAClusterThatIsSilent() {
         worker.ask("blpop k 0.01");
         follower.node.otherwise = run -> new CompletableFuture<>();
-        follower.passMillis(1_100);
+        follower.passMillis(5_100);
 
         assertThat(worker.replies()).isEqualTo("*-1");
     }
@@ -185,8 +194,115 @@ class HandoverTest {
         producer.ask("rpush k x");
         producer.ask(commands.split(";", -1));
 
-        leader.loseOtherNodes();
+        loseFollowerForLong();
         assertThat(producer.ask("dbsize")).isEqualTo(keys);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rpush k x y;del k, *0",
+        "rpush k x;unlink k, *0",
+        "rpush k x y;pexpire k 0, *0",
+        "rpush k x y;expire k 5, *0",
+        "multi;rpush k x;expire k 5;exec, *0",
+        "rpush k x;del k;rpush k y, *1 $1 y",
+        "rpush k x y;lpop k, *1 $1 x",
+        "del k;rpush k x;del other, *1 $1 x",
+        "rpush k x y;expire k 5;persist k, *2 $1 x $1 y"
+    })
+    void aPopDoesNotGoBackIntoAKeyThatWasDeletedOrHasExpired(String commands, String list) {
+        worker.ask("blpop k 0");
+        producer.ask(commands.split(";", -1));
+
+        loseFollowerForLong();
+
+        assertThat(producer.ask("lrange k 0 -1")).isEqualTo(list);
+    }
+
+    @Test
+    void aDeletionVoidsOnlyThePopsBeforeIt() {
+        worker.ask("blpop k 0");
+        block(follower, "blpop k 0");
+        producer.ask("rpush k x", "del k", "rpush k y");
+
+        loseFollowerForLong();
+
+        assertThat(producer.ask("lrange k 0 -1")).isEqualTo("*1 $1 y");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "blmove k d left right 0, rpush k x, llen k;llen d, :0 :1",
+        "xreadgroup group g c block 0 streams s >, xadd s 1 f x, xreadgroup group g d streams s >;xack s g 1, *-1 :1"
+    })
+    void aMoveOrADeliveryStaysAndALateNodeClosesItsConnection(
+            String request, String fill, String reads, String replies) {
+        producer.ask("xgroup create s g $ mkstream");
+        worker.ask(request);
+        Peer popping = block(follower, "blpop other 0");
+        producer.ask(fill);
+
+        loseFollowerForLong();
+
+        assertThat(producer.ask(reads.split(";", -1))).isEqualTo(replies);
+        assertThat(worker.replies()).isEmpty();
+        assertThat(worker.channel.isOpen()).isFalse();
+        producer.ask("rpush other y");
+        assertThat(popping.replies()).endsWith("$1 y");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "blpop k 0, rpush k x, rpush k y",
+        "blmove k d left right 0.5, rpush k x, rpush k y",
+        "xreadgroup group g c block 500 streams s >, xadd s 1 f x, xadd s 2 f y"
+    })
+    void aNodeThatHasPausedDeliversWhatItWasHanded(String request, String first, String second) {
+        producer.ask("xgroup create s g $ mkstream");
+        worker.ask(request);
+        Peer other = block(leader, request.replaceAll("0.5|500", "0"));
+        producer.ask(first);
+
+        leader.loseOtherNodes();
+        passClusterMillis(Roster.HOLD_MILLIS - 1_000);
+        producer.ask(second);
+
+        assertThat(other.replies()).endsWith("$1 y");
+        assertThat(worker.replies()).endsWith("$1 x");
+        passClusterMillis(Roster.HOLD_MILLIS);
+        assertThat(producer.ask("llen k")).isEqualTo(":0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7000, true", "10100, false"})
+    void aConsumerThatMayOwnAnEntryIsNotToldNothing(int silentMillis, boolean isAnswered) {
+        producer.ask("xgroup create s g $ mkstream");
+        worker.ask("xreadgroup group g c block 10 streams s >");
+        CompletableFuture<Boolean> healed = new CompletableFuture<>();
+        follower.node.otherwise = run -> healed.thenCompose(now -> run.get());
+        follower.passMillis(20);
+        producer.ask("xadd s 1 f x");
+
+        follower.passMillis(silentMillis);
+        assertThat(worker.replies()).isEmpty();
+        healed.complete(true);
+        follower.passMillis(1_000);
+
+        assertThat(worker.replies().endsWith("$1 x")).isEqualTo(isAnswered);
+        assertThat(worker.channel.isOpen()).isEqualTo(isAnswered);
+    }
+
+    @Test
+    void version4TakesAMoveBackAtOnce() {
+        leader.node.version = 4;
+        follower.node.version = 4;
+        worker.ask("blmove k d left right 0");
+        producer.ask("rpush k x");
+
+        leader.loseOtherNodes();
+
+        assertThat(producer.ask("llen k", "llen d")).isEqualTo(":1 :0");
+        assertThat(worker.replies()).isEqualTo("$1 x");
     }
 
     @Test

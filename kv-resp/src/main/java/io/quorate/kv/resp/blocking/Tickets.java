@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The waiters that have a ticket in the replicated state, where the push itself serves them. The
@@ -25,12 +26,16 @@ import java.util.function.Consumer;
  * that has left before. See {@link TicketCommands}.
  *
  * <p>Invariant: a ticket has at most one write in flight, and one that may be stored is abandoned
- * once its waiter has left.
+ * once its waiter has left. A waiter keeps its ticket, under the enrolment that has stored it,
+ * until the cluster has said whether it was served.
  */
 final class Tickets {
 
     /** A timeout is at most this late if the cluster does not answer. */
-    private static final long WITHDRAWAL_MILLIS_MAX = 1_000;
+    private static final int LATE_SECONDS_MAX = 5;
+
+    /** The same for a request whose connection must then be closed. */
+    private static final int LATE_SECONDS_TO_CLOSE = 10;
 
     /** This node's side of a ticket. */
     static final class Ticket {
@@ -41,7 +46,17 @@ final class Tickets {
         private boolean isWriting;
         private boolean hasLeft;
 
-        /** Whether it was called since its last write began. */
+        /** The enrolment of its last write. */
+        private long enrolment;
+
+        private boolean mayRunAhead;
+
+        /** Whether the write in flight runs its request, or collects its reply. */
+        private boolean isAttempting;
+
+        private @Nullable Future<?> lateTimer;
+
+        /** Whether it was called since its last attempt began, or its last write was refused. */
         private boolean isCalled;
 
         /** Completes once no write of this ticket is in flight. */
@@ -50,6 +65,11 @@ final class Tickets {
         private Ticket(Waiter waiter, long number) {
             this.waiter = waiter;
             this.number = number;
+        }
+
+        /** Whether a push may have run its request, and abandoning it would not undo that. */
+        boolean mayHaveLastingEffect() {
+            return mayBeStored && mayRunAhead && !waiter.request.isPlainPop();
         }
     }
 
@@ -113,16 +133,20 @@ final class Tickets {
             return;
         }
         List<Bytes> words = new ArrayList<>(waiter.request.request().parts());
-        if (!waiter.caller.mayBeServedAhead()) {
+        if (waiter.caller.mayBeServedAhead()) {
+            ticket.mayRunAhead = true;
+        } else {
             words.add(0, TicketCommands.ONLY_CALL);
         }
+        ticket.isAttempting = true;
         write(
                 ticket,
                 waiter.hasWaited ? "resume" : "block",
                 words,
                 reply -> onAttempted(ticket, reply),
                 refusal -> onRefused(ticket, refusal),
-                () -> waiters.disconnect(waiter));
+                () -> waiters.disconnect(waiter),
+                () -> call(ticket));
     }
 
     private void onAttempted(Ticket ticket, Bytes reply) {
@@ -149,41 +173,78 @@ final class Tickets {
         }
         if (refusal.isOutage() && !waiter.hasWaited) {
             waiters.answer(waiter, Reply.of(refusal));
+        } else if (!ticket.mayBeStored) {
+            waitWithout(ticket);
+        } else if (refusal.isOutage()) {
+            callLater(ticket);
         } else {
-            leave(ticket);
-            waiter.ticket = null;
-            waiters.waitWithoutTicket(waiter, false);
+            withdraw(ticket, () -> waitWithout(ticket), () -> callLater(ticket));
+        }
+    }
+
+    private void waitWithout(Ticket ticket) {
+        leave(ticket);
+        ticket.waiter.ticket = null;
+        waiters.waitWithoutTicket(ticket.waiter, false);
+    }
+
+    private void callLater(Ticket ticket) {
+        if (!ticket.hasLeft) {
+            ticket.isCalled = true;
+            ticket.waiter.enter(Waiter.State.IDLE);
+            limitLateness(ticket);
         }
     }
 
     /** Runs the waiter's {@link Waiter#ending}, unless it has been served. */
     void withdraw(Ticket ticket) {
-        Runnable end =
+        limitLateness(ticket);
+        withdraw(ticket, Objects.requireNonNull(ticket.waiter.ending), () -> call(ticket));
+    }
+
+    private void withdraw(Ticket ticket, Runnable ifUnserved, Runnable ifServed) {
+        Runnable proceed =
                 () -> {
                     if (!ticket.hasLeft) {
-                        Objects.requireNonNull(ticket.waiter.ending).run();
+                        (ticket.mayBeStored ? ifServed : ifUnserved).run();
                     }
                 };
-        Future<?> timer = loop.schedule(end, WITHDRAWAL_MILLIS_MAX, TimeUnit.MILLISECONDS);
         ticket.waiter.enter(Waiter.State.TRYING);
         write(
                 ticket,
                 "withdraw",
                 List.of(),
                 reply -> {
-                    timer.cancel(false);
                     ticket.mayBeStored = !Replies.isNil(reply);
-                    if (ticket.mayBeStored) {
-                        call(ticket);
-                    } else {
-                        end.run();
-                    }
+                    proceed.run();
                 },
-                refusal -> end.run(),
-                end);
+                refusal -> callLater(ticket),
+                () -> callLater(ticket),
+                proceed);
+    }
+
+    private void limitLateness(Ticket ticket) {
+        if (ticket.waiter.ending != null && ticket.lateTimer == null) {
+            onLate(ticket, 0);
+        }
+    }
+
+    /** The seconds are counted one by one, so that a pause of this node counts as one. */
+    private void onLate(Ticket ticket, int seconds) {
+        Waiter waiter = ticket.waiter;
+        int secondsMax = ticket.mayHaveLastingEffect() ? LATE_SECONDS_TO_CLOSE : LATE_SECONDS_MAX;
+        if (ticket.isAttempting || seconds < (waiter.isDismissed ? 1 : secondsMax)) {
+            ticket.lateTimer =
+                    loop.schedule(() -> onLate(ticket, seconds + 1), 1, TimeUnit.SECONDS);
+        } else {
+            waiters.endUnsettled(waiter, Objects.requireNonNull(waiter.ending));
+        }
     }
 
     void leave(Ticket ticket) {
+        if (ticket.lateTimer != null) {
+            ticket.lateTimer.cancel(false);
+        }
         ticket.hasLeft = true;
         byNumber.remove(ticket.number);
         abandonIfDue(ticket);
@@ -202,7 +263,8 @@ final class Tickets {
                     List.of(),
                     reply -> ticket.mayBeStored = false,
                     refusal -> retryLater.run(),
-                    retryLater);
+                    retryLater,
+                    () -> {});
         }
     }
 
@@ -210,7 +272,8 @@ final class Tickets {
         return !leftOver.isEmpty();
     }
 
-    void retryAbandoning() {
+    void retryRefused() {
+        byNumber.values().stream().filter(ticket -> ticket.isCalled).toList().forEach(this::call);
         List<Ticket> due = List.copyOf(leftOver);
         leftOver.clear();
         for (Ticket ticket : due) {
@@ -225,14 +288,15 @@ final class Tickets {
             List<Bytes> request,
             Consumer<Bytes> onReply,
             Consumer<RespError> onRefusal,
-            Runnable onUnknownOutcome) {
+            Runnable onUnknownOutcome,
+            Runnable onGone) {
         List<Bytes> arguments = new ArrayList<>(List.of(Text.bytes(ticket.number)));
         arguments.addAll(request);
         ticket.isWriting = true;
         if (ticket.settled.isDone()) {
             ticket.settled = new CompletableFuture<>();
         }
-        enrolment.write(
+        Enrolment.Write write =
                 new Enrolment.Write(
                         ticket.waiter.database,
                         ticket.waiter.resp3,
@@ -243,11 +307,31 @@ final class Tickets {
                         () -> {
                             ticket.mayBeStored = true;
                             endWrite(ticket, onUnknownOutcome);
-                        }));
+                        });
+        if (ticket.mayBeStored) {
+            send(ticket, write, ticket.enrolment, onGone);
+        } else {
+            enrolment.withId(id -> send(ticket, write, id, onGone), write.onRefusal());
+        }
+    }
+
+    /** Runs {@code onGone} if that enrolment was dropped, and the ticket has had no effect. */
+    private void send(Ticket ticket, Enrolment.Write write, long under, Runnable onGone) {
+        ticket.enrolment = under;
+        enrolment.send(
+                write,
+                under,
+                hasLostReply -> {
+                    boolean isInDoubt =
+                            hasLostReply && !ticket.hasLeft && ticket.mayHaveLastingEffect();
+                    ticket.mayBeStored = false;
+                    endWrite(ticket, isInDoubt ? () -> waiters.disconnect(ticket.waiter) : onGone);
+                });
     }
 
     private void endWrite(Ticket ticket, Runnable outcome) {
         ticket.isWriting = false;
+        ticket.isAttempting = false;
         outcome.run();
         abandonIfDue(ticket);
         if (!ticket.isWriting) {

@@ -59,6 +59,9 @@ public final class Waiter {
     /** Whether it waits without a ticket until a write names its key, so that it writes nothing. */
     boolean isDozing;
 
+    /** Whether its connection is to be closed, without a long wait for the cluster. */
+    boolean isDismissed;
+
     /** Null while it waits in {@link Retries}. */
     Tickets.@Nullable Ticket ticket;
 

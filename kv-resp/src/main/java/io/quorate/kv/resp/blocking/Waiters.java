@@ -143,10 +143,14 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
 
     /** As {@link #interrupt}, but closes the connection. */
     public void dismiss(Waiter waiter) {
-        enrolment.execute(() -> end(waiter, () -> disconnect(waiter)));
+        enrolment.execute(
+                () -> {
+                    waiter.isDismissed = true;
+                    end(waiter, () -> disconnect(waiter));
+                });
     }
 
-    /** Removes a waiter whose client has disconnected. Elements that it has taken are put back. */
+    /** Removes a waiter whose client has disconnected. Elements that it has popped are put back. */
     public void cancel(Waiter waiter) {
         Runnable settle = unsettled.beginChange(waiter.request.keys());
         enrolment.execute(
@@ -202,7 +206,7 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
     @Override
     public void onCheck() {
         if (enrolment.isAvailable()) {
-            tickets.retryAbandoning();
+            tickets.retryRefused();
             ticket(each -> !each.isDozing);
         }
     }
@@ -226,8 +230,8 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
     }
 
     /**
-     * Ends the wait of a client that has lost a right, in place of an attempt. What it was handed
-     * meanwhile is taken back. Returns whether that is so.
+     * Ends the wait of a client that has lost a right, in place of an attempt. Returns whether that
+     * is so.
      */
     boolean refuses(Waiter waiter) {
         Optional<RespError> refusal = waiter.caller.refusal();
@@ -236,10 +240,22 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
                         enrolment.execute(
                                 () -> {
                                     if (waiter.state != Waiter.State.DONE) {
-                                        answer(waiter, Reply.of(error));
+                                        endUnsettled(waiter, () -> answer(waiter, Reply.of(error)));
                                     }
                                 }));
         return refusal.isPresent();
+    }
+
+    /**
+     * Ends a wait whose ticket may have been served. The ending tells the client that it has got
+     * nothing, so the connection is closed instead where that could be false.
+     */
+    void endUnsettled(Waiter waiter, Runnable ending) {
+        if (waiter.ticket != null && waiter.ticket.mayHaveLastingEffect()) {
+            disconnect(waiter);
+        } else {
+            ending.run();
+        }
     }
 
     private void timeOut(Waiter waiter) {

@@ -20,6 +20,7 @@ final class BlockedCall implements Waiter.Caller {
     private final ClientCommand command;
     private final int database;
     private final Request request;
+    private final boolean isPlainPop;
     private final Waiters waiters;
     private final Waiter waiter;
     private final Job job;
@@ -29,6 +30,7 @@ final class BlockedCall implements Waiter.Caller {
         this.command = command;
         this.database = client.database();
         this.request = request.request();
+        this.isPlainPop = request.isPlainPop();
         this.waiters = client.server().waiters();
         this.waiter = new Waiter(request, client.database(), client.isResp3(), this);
         this.job =
@@ -60,11 +62,10 @@ final class BlockedCall implements Waiter.Caller {
         }
     }
 
-    /** A moved element may be gone from its destination before it can be taken back. */
+    /** Only a plain pop can be put back if the right to it is gone. */
     @Override
     public boolean mayBeServedAhead() {
-        boolean moves = command.name().equals("blmove") || command.name().equals("brpoplpush");
-        return !moves || !client.identity().current().rights().isStored();
+        return isPlainPop || !client.identity().current().rights().isStored();
     }
 
     /** Ends the wait with this reply, unless a running attempt finds elements. Thread-safe. */

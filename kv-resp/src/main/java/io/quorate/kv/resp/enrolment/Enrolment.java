@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ public final class Enrolment implements EnrolledWriter {
 
     private static final int IDLE_CHECKS_MAX = 10;
     private static final Bytes NOT_ENROLLED = Reply.of(new RespError(Roster.NOT_ENROLLED));
+    private static final Bytes LOST_REPLY = Reply.of(new RespError(Roster.LOST_REPLY));
     private static final ProgramCall LIST =
             new ProgramCall(
                     RespProgram.NAME,
@@ -60,6 +62,14 @@ public final class Enrolment implements EnrolledWriter {
         boolean isIdle();
     }
 
+    /** Hears that a write has not run, since its enrolment was dropped. */
+    public interface DropListener {
+        /**
+         * @param hasLostReply see {@link Roster#LOST_REPLY}
+         */
+        void onDropped(boolean hasLostReply);
+    }
+
     /**
      * A subcommand of CLIENT, whose arguments follow the enrolment's id.
      *
@@ -75,6 +85,8 @@ public final class Enrolment implements EnrolledWriter {
             Consumer<RespError> onRefusal,
             Runnable onUnknownOutcome) {}
 
+    private record AwaitedId(LongConsumer onId, Consumer<RespError> onRefusal) {}
+
     private final KvNode node;
     private final EventExecutor loop;
     private final Batchers batchers;
@@ -82,7 +94,7 @@ public final class Enrolment implements EnrolledWriter {
     private final List<Tenant> tenants = new ArrayList<>();
 
     /** The writes that wait for an id. An attempt to enrol is under way while there are any. */
-    private final List<Write> waiting = new ArrayList<>();
+    private final List<AwaitedId> waiting = new ArrayList<>();
 
     private volatile long id = NONE;
     private volatile boolean mayEnrol = true;
@@ -179,25 +191,31 @@ public final class Enrolment implements EnrolledWriter {
 
     @Override
     public void write(Write write) {
+        withId(under -> send(write, under, hasLostReply -> write(write)), write.onRefusal());
+    }
+
+    /** Passes on the id of the present enrolment, which is made first if there is none. */
+    public void withId(LongConsumer onId, Consumer<RespError> onRefusal) {
         if (id != NONE) {
-            send(write, id);
+            onId.accept(id);
         } else if (!mayEnrol) {
-            write.onRefusal().accept(new RespError("ERR this node cannot enrol at present"));
-        } else if (waiting.add(write) && waiting.size() == 1) {
+            onRefusal.accept(new RespError("ERR this node cannot enrol at present"));
+        } else if (waiting.add(new AwaitedId(onId, onRefusal)) && waiting.size() == 1) {
             enrol();
         }
     }
 
-    private void send(Write write, long under) {
+    /** Sends a write under the present enrolment, or under an earlier one. */
+    public void send(Write write, long under, DropListener listener) {
         List<Bytes> arguments = new ArrayList<>(List.of(Text.bytes(under)));
         arguments.addAll(write.arguments());
         run(
                 Unit.of(write.resp3(), write.database(), command(write.verb(), arguments))
                         .needing(Roster.VERSION),
                 reply -> {
-                    if (reply.equals(NOT_ENROLLED)) {
+                    if (reply.equals(NOT_ENROLLED) || reply.equals(LOST_REPLY)) {
                         onDropped(under);
-                        write(write);
+                        listener.onDropped(reply.equals(LOST_REPLY));
                     } else {
                         write.onReply().accept(reply);
                     }
@@ -211,7 +229,7 @@ public final class Enrolment implements EnrolledWriter {
                 unitOf(command("enrol", List.of(Text.bytes(node.status().getNode())))),
                 reply -> {
                     id = Replies.integer(reply);
-                    takeWaiting().forEach(this::write);
+                    takeWaiting().forEach(write -> withId(write.onId(), write.onRefusal()));
                 },
                 this::failToEnrol,
                 () -> failToEnrol(RespError.outage("no majority has answered")));
@@ -222,8 +240,8 @@ public final class Enrolment implements EnrolledWriter {
         takeWaiting().forEach(write -> write.onRefusal().accept(error));
     }
 
-    private List<Write> takeWaiting() {
-        List<Write> taken = List.copyOf(waiting);
+    private List<AwaitedId> takeWaiting() {
+        List<AwaitedId> taken = List.copyOf(waiting);
         waiting.clear();
         return taken;
     }

@@ -133,7 +133,10 @@ enum RespVersion {
                     .flatMap(List::stream)
                     .toList();
         }
-    };
+    },
+
+    /** Only fixes. */
+    V5;
 
     static RespVersion newest() {
         return values()[values().length - 1];

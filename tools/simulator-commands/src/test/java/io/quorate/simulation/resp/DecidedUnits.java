@@ -156,6 +156,9 @@ final class DecidedUnits {
         if (!Replies.match(expected, actual)) {
             throw new Mismatch(words + " answers " + actual + ", not " + expected);
         }
+        if (words.get(0).equals("del") && step.database() == 0) {
+            words.stream().skip(1).forEach(enrolled::onDeleted);
+        }
         checkedCommands++;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.simulation.resp;
 
+import io.quorate.kv.resp.program.roster.Roster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +21,16 @@ final class EnrolledClients {
         final int node;
         final Map<List<String>, Long> counts = new HashMap<>();
         boolean isDropped;
+        boolean hasLostReply;
+
+        /**
+         * When the parcels that its first sweep has kept are due: 0 before, and never if none are
+         * left.
+         */
+        long heldUntilMillis;
+
+        /** Whether the next wake-up ends its sweep. */
+        boolean isSwept;
 
         Enrolment(int node) {
             this.node = node;
@@ -36,6 +47,9 @@ final class EnrolledClients {
 
         /** The {@link Model#resets} at the handover. A later one voids the parcel. */
         int resets;
+
+        /** Whether the key that has served it was deleted since. */
+        boolean isKeyDeleted;
 
         Ticket(Enrolment owner, long number, List<String> words) {
             this.owner = owner;
@@ -94,7 +108,7 @@ final class EnrolledClients {
     }
 
     private Object runEnrolled(Enrolment owner, List<String> words) {
-        if (owner == null || owner.isDropped) {
+        if (owner == null || (owner.isDropped && words.get(1).equals("count"))) {
             return new Replies.Failure("NOTENROLLED");
         }
         if (words.get(1).equals("count")) {
@@ -110,6 +124,12 @@ final class EnrolledClients {
                         .filter(each -> each.owner.equals(owner) && each.number == number)
                         .findFirst()
                         .orElseGet(() -> new Ticket(owner, number, words.subList(4, words.size())));
+        if (owner.isDropped && ticket.parcel == null) {
+            return new Replies.Failure(owner.hasLostReply ? "LOSTREPLY" : "NOTENROLLED");
+        }
+        if (owner.isDropped) {
+            world.note("a parcel that has waited for its node");
+        }
         if (words.get(1).equals("withdraw") && ticket.parcel != null) {
             return "OK";
         }
@@ -169,11 +189,9 @@ final class EnrolledClients {
         } else if (ticket.resets != model.resets()) {
             world.note("a parcel that a flush has voided");
         } else if (ticket.isMove()) {
-            String element = ticket.parcel.toString();
-            if (Replies.match(
-                    model.run(0, Command.of("lrem", ticket.words.get(2), "1", element)), 1L)) {
-                takeBack("rpush", ticket.words.get(1), element);
-            }
+            world.note("a move that stays without its client");
+        } else if (ticket.isKeyDeleted) {
+            world.note("a parcel that a deletion has voided");
         } else {
             List<String> parts = ((List<?>) ticket.parcel).stream().map(Object::toString).toList();
             switch (ticket.words.get(0)) {
@@ -190,25 +208,40 @@ final class EnrolledClients {
         world.note("a parcel that was taken back");
     }
 
-    /** Follows a wake-up, which empties the oldest dropped enrolment, or else removes it. */
+    void onDeleted(String key) {
+        tickets.forEach(
+                each ->
+                        each.isKeyDeleted |=
+                                each.parcel instanceof List<?> parts && parts.get(0).equals(key));
+    }
+
+    /** Follows a wake-up, which takes a step for the oldest dropped enrolment that is due. */
     void sweep() {
-        Enrolment dropped =
-                enrolments.values().stream()
-                        .filter(each -> each.isDropped)
-                        .findFirst()
-                        .orElse(null);
-        if (dropped == null) {
-            return;
-        }
+        enrolments.values().stream()
+                .filter(each -> each.isDropped && each.heldUntilMillis <= model.nowMillis())
+                .findFirst()
+                .ifPresent(this::sweep);
+    }
+
+    private void sweep(Enrolment dropped) {
         List<Ticket> own =
                 tickets.stream()
                         .filter(each -> each.owner.equals(dropped))
                         .sorted(Comparator.comparingLong(each -> -each.number))
                         .toList();
-        if (own.isEmpty() && dropped.counts.isEmpty()) {
-            enrolments.values().remove(dropped);
+        if (dropped.isSwept || (own.isEmpty() && dropped.counts.isEmpty())) {
+            dropped.isSwept = false;
+            dropped.heldUntilMillis =
+                    own.isEmpty() ? Model.NEVER : model.nowMillis() + Roster.HOLD_MILLIS;
+            return;
         }
-        own.forEach(this::abandon);
+        for (Ticket ticket : own) {
+            if (ticket.parcel == null || dropped.heldUntilMillis > 0) {
+                dropped.hasLostReply |= ticket.parcel != null && ticket.isMove();
+                abandon(ticket);
+            }
+        }
+        dropped.isSwept = true;
         dropped.counts.clear();
         serve();
     }

@@ -54,7 +54,7 @@ final class KeyCommands {
     private static Object onKey(Model model, Command command, Held held) {
         String key = command.key();
         return switch (command.name()) {
-            case "del" -> delete(model, key);
+            case "del" -> command.from(1).stream().filter(each -> delete(model, each)).count();
             case "exists" -> command.from(1).stream().filter(model.keys()::containsKey).count();
             case "type" -> held == null ? "none" : held.value().type();
             case "rename", "renamenx" -> rename(model, command, held);

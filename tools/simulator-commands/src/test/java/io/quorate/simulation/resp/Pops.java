@@ -70,9 +70,15 @@ final class Pops {
         this.world = world;
     }
 
-    /** A command that adds two new elements. One that puts an element back adds only that. */
+    /**
+     * A command that adds two new elements, or now and then deletes a key. One that puts an element
+     * back adds only that.
+     */
     Unit.Step push(SimRandom random) {
         String key = KEYS.get(random.below(KEYS.size()));
+        if (random.chance(0.15)) {
+            return SentUnit.step(0, "del none" + world.newNumber() + " " + key);
+        }
         String form = key.equals("ranks") ? "zadd %s 1 e%d 2 e%d" : "rpush %s e%d e%d";
         return SentUnit.step(
                 0, String.format(Locale.ROOT, form, key, world.newNumber(), world.newNumber()));

@@ -104,6 +104,14 @@ public interface BlockingRequest {
     Optional<Bytes> answerToRetry(List<Bytes> replies);
 
     /**
+     * Whether the elements that it takes are only in its reply, so that they must go back if no
+     * client gets that. A moved element is in its destination, and a stream's entry is pending.
+     */
+    default boolean isPlainPop() {
+        return false;
+    }
+
+    /**
      * The commands that put the popped elements of a reply back, for when the client has
      * disconnected.
      */
@@ -122,6 +130,9 @@ public interface BlockingRequest {
         return Bytes.EMPTY;
     }
 
-    /** Undoes, as far as possible, a {@link #retry} whose reply no client has got. */
+    /**
+     * Undoes, as far as possible, a {@link #retry} whose reply no client has got. Since {@code
+     * Fix.LASTING_HANDOVER}, that is done only for a plain pop.
+     */
     void takeBack(Database db, Parcel parcel);
 }

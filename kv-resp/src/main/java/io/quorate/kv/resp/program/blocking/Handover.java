@@ -5,9 +5,11 @@ import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.data.Fix;
+import io.quorate.kv.resp.program.data.Loans;
 import io.quorate.kv.resp.program.roster.Roster;
 import io.quorate.kv.resp.program.wire.Replies;
 import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,8 +20,8 @@ import java.util.function.BiConsumer;
 /**
  * Serves blocked clients at the end of the command or transaction that has filled their keys.
  *
- * <p>Invariant: a {@link Parcel} is either collected or taken back, once. And if a key has
- * something for the first ticket of a line, that ticket has been called.
+ * <p>Invariant: a {@link Parcel} is either collected or abandoned, once. And if a key has something
+ * for the first ticket of a line, that ticket has been called.
  */
 public final class Handover {
 
@@ -59,20 +61,50 @@ public final class Handover {
         }
     }
 
-    /** Runs a step of {@link Roster#sweep}, which takes back the parcels that it deletes. */
+    /** Runs a step of {@link Roster#sweep}, which holds the parcels, and later abandons them. */
     public static void sweep(Databases databases) {
         Handover handover = new Handover(databases);
         handover.roster.sweep(
+                handover.isLasting() ? Optional.of(handover::hasParcel) : Optional.empty(),
                 row -> {
                     if (Ticket.isId(row)) {
-                        handover.find(row).ifPresent(handover::abandon);
+                        handover.find(row).ifPresent(handover::onSwept);
                     }
                 });
         serveSignalled(databases);
     }
 
-    Roster roster() {
-        return roster;
+    private void onSwept(Ticket ticket) {
+        if (isLasting() && ticket.parcel() != null && !ticket.request().isPlainPop()) {
+            roster.markLostReply(ticket.enrolment());
+        }
+        abandon(ticket);
+    }
+
+    private boolean isLasting() {
+        return databases.has(Fix.LASTING_HANDOVER);
+    }
+
+    private boolean hasParcel(Bytes row) {
+        return Ticket.isId(row) && find(row).map(Ticket::parcel).isPresent();
+    }
+
+    /**
+     * The id of the ticket that a command names. Throws if its enrolment was dropped, unless that
+     * holds its parcel.
+     */
+    Bytes idOf(Request command) {
+        long enrolment = command.integer(2);
+        if (isLasting() && !roster.isLive(enrolment)) {
+            Bytes id = Ticket.idOf(enrolment, command.integer(3));
+            if (hasParcel(id)) {
+                return id;
+            }
+            if (roster.hasLostReply(enrolment)) {
+                throw new RespError(Roster.LOST_REPLY);
+            }
+        }
+        return Ticket.idOf(roster.require(command), command.integer(3));
     }
 
     /** Visits the first ticket of each line, with its key. */
@@ -121,7 +153,10 @@ public final class Handover {
             call(ticket);
             return false;
         }
-        Bytes before = request.position(db, key);
+        Bytes before =
+                isLasting() && request.isPlainPop()
+                        ? new Loans(db, key).open()
+                        : request.position(db, key);
         Optional<Bytes> reply = retry(ticket, key);
         if (reply.isPresent()) {
             lines.remove(ticket);
@@ -190,14 +225,21 @@ public final class Handover {
         decoded.remove(ticket.id());
     }
 
-    /** Deletes a ticket with its parcel. */
-    void remove(Ticket ticket) {
+    /** Deletes a ticket with its parcel, and returns whether it had one that may be taken back. */
+    boolean remove(Ticket ticket) {
         roster.rows().delete(ticket.id());
         decoded.remove(ticket.id());
-        if (ticket.parcel() == null) {
+        Parcel parcel = ticket.parcel();
+        if (parcel == null) {
             lines.remove(ticket);
             recheckKeys(ticket);
+            return false;
         }
+        if (!ticket.request().isPlainPop()) {
+            return !isLasting();
+        }
+        return parcel.before().isEmpty()
+                || new Loans(databases.get(ticket.database()), parcel.key()).close(parcel.before());
     }
 
     /** A ticket that leaves its lines may have been called, and may have held up others. */
@@ -206,13 +248,13 @@ public final class Handover {
     }
 
     /**
-     * Deletes the ticket of a client that is gone, and takes back what it was handed, unless a
-     * flush has followed.
+     * Deletes the ticket of a client that is gone, and takes back what would be lost with its
+     * parcel, unless a deletion or a flush has followed.
      */
     void abandon(Ticket ticket) {
-        remove(ticket);
         Parcel parcel = ticket.parcel();
-        if (parcel != null
+        if (remove(ticket)
+                && parcel != null
                 && !Replies.isError(parcel.reply())
                 && parcel.resets() == databases.resets(ticket.database())) {
             ticket.request().takeBack(databases.get(ticket.database()), parcel);

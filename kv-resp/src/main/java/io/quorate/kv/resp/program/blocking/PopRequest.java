@@ -143,12 +143,14 @@ record PopRequest(
         return Replies.isError(replies.get(1)) ? Optional.empty() : Optional.of(replies.get(0));
     }
 
-    /**
-     * An element that was moved to another list needs no undo, since it is not lost with the reply.
-     */
+    @Override
+    public boolean isPlainPop() {
+        return source != Source.MOVED;
+    }
+
     @Override
     public List<Request> undo(Bytes reply) {
-        if (source == Source.MOVED) {
+        if (!isPlainPop()) {
             return List.of();
         }
         List<Bytes> leaves = Replies.leaves(reply);
@@ -194,7 +196,7 @@ record PopRequest(
     /** A moved element goes back only if it is still in its destination. */
     @Override
     public void takeBack(Database db, Parcel parcel) {
-        if (source != Source.MOVED) {
+        if (isPlainPop()) {
             undo(parcel.reply()).forEach(step -> run(db, step));
         } else if (!Replies.isError(run(db, probe(parcel.key())))) {
             Bytes element = Replies.leaves(parcel.reply()).get(0);

@@ -33,10 +33,6 @@ public final class TicketCommands {
                 DataCommand.write("client|abandon", 4, TicketCommands::abandon));
     }
 
-    private static Bytes idOf(Handover handover, Request request) {
-        return Ticket.idOf(handover.roster().require(request), request.integer(3));
-    }
-
     /**
      * BLOCK and RESUME answer the blocking request that follows the number, from its parcel or by
      * running it. If that finds nothing, they answer nil, and the ticket is in its lines. RESUME is
@@ -44,7 +40,7 @@ public final class TicketCommands {
      */
     private static void block(Database db, Request request, Reply reply) {
         Handover handover = new Handover(db.all());
-        Bytes id = idOf(handover, request);
+        Bytes id = handover.idOf(request);
         Optional<Ticket> stored = handover.find(id);
         Ticket ticket = stored.orElseGet(() -> newTicket(id, db, request, reply.isResp3()));
         Optional<Bytes> answer =
@@ -105,7 +101,7 @@ public final class TicketCommands {
     /** WITHDRAW deletes a ticket and answers nil, unless it has a parcel. */
     private static void withdraw(Database db, Request request, Reply reply) {
         Handover handover = new Handover(db.all());
-        Optional<Ticket> stored = handover.find(idOf(handover, request));
+        Optional<Ticket> stored = handover.find(handover.idOf(request));
         if (stored.map(Ticket::parcel).isPresent()) {
             reply.ok();
         } else {
@@ -114,10 +110,10 @@ public final class TicketCommands {
         }
     }
 
-    /** ABANDON deletes a ticket, and takes back its parcel. */
+    /** ABANDON deletes a ticket, and puts back what it has popped. */
     private static void abandon(Database db, Request request, Reply reply) {
         Handover handover = new Handover(db.all());
-        handover.find(idOf(handover, request)).ifPresent(handover::abandon);
+        handover.find(handover.idOf(request)).ifPresent(handover::abandon);
         reply.nil();
     }
 }

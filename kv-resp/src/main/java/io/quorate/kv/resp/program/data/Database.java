@@ -288,6 +288,7 @@ public final class Database {
         }
         closeTree(entry.key());
         overwrite(entry, entry(entry.key(), entry.type(), entry.value(), deadline));
+        Loans.onDeadline(this, entry.key(), deadline);
         stamps.markRemoval(entry.key());
     }
 

@@ -41,7 +41,13 @@ public enum Fix {
     RIGHTS(4),
 
     /** The program tells the front ends of flushes, large deletions and expired keys. */
-    REPORTS(4);
+    REPORTS(4),
+
+    /**
+     * What a push has handed to a blocked client waits for a node that was taken for gone. Only a
+     * plain pop is ever put back, and not into a key that was deleted or has expired.
+     */
+    LASTING_HANDOVER(5);
 
     private static final List<Fix> ALL = List.of(values());
 

@@ -14,7 +14,7 @@
  *
  * <ul>
  *   <li>Keys: {@link Entry}, {@link Type}, {@link Expiry}, {@code CachedTable}, and {@code Stamps}
- *       for {@code WATCH}.
+ *       for {@code WATCH}. {@link Loans} keeps a popped element from returning to a deleted key.
  *   <li>Long strings: {@link StoredString}, {@code Extents}.
  *   <li>Collections: {@link Tree}, {@code Page}, {@code PageCache}, {@link TreeBuilder}. {@code
  *       PageStore} deletes the pages of deleted trees.

@@ -9,6 +9,7 @@ import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.data.Entry;
 import io.quorate.kv.resp.program.data.EventClass;
+import io.quorate.kv.resp.program.data.Loans;
 import io.quorate.kv.resp.program.data.Type;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
@@ -68,6 +69,7 @@ public final class KeyCommands {
         int deleted = 0;
         for (Bytes key : request.from(1)) {
             deleted += db.deleteAndAnnounce(key) ? 1 : 0;
+            Loans.onDeletion(db, key);
         }
         reply.integer(deleted);
     }
