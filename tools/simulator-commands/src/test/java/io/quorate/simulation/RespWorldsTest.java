@@ -9,6 +9,7 @@ import io.quorate.testkit.sim.SimStats;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -142,6 +143,18 @@ class RespWorldsTest {
                                     "ticket.request().takeBack(databases.get(ticket.database()), parcel);")
                             .is("")
                             .soakOnly(),
+                    in(
+                                    RESP + "program/blocking/Handover",
+                                    "a move is undone when its client has left")
+                            .was("return !isLasting();")
+                            .is("return true;")
+                            .soakOnly(),
+                    in(
+                                    RESP + "program/key/KeyCommands",
+                                    "a popped element returns to a deleted key")
+                            .was("Loans.onDeletion(db, key);")
+                            .is("")
+                            .soakOnly(),
                     in(RESP + "subscriber/Subscriptions", "a subscriber that has left still counts")
                             .was("node.counts().add(kind, name, -1);")
                             .is("")
@@ -189,7 +202,6 @@ class RespWorldsTest {
                 .contains(
                         "a handover",
                         "a parcel that a flush has voided",
-                        "a parcel that was taken back",
                         "an invalidation",
                         "a merged entry",
                         "a message",
@@ -198,20 +210,27 @@ class RespWorldsTest {
                         "a read outside the log",
                         "a retry",
                         "an element that was put back");
-        assertThat(firstWithDeepTree(reports))
-                .hasValueSatisfying(report -> assertThat(report.failure()).isEmpty());
+        assertSomeWorld(reports, report -> report.levels() >= 3);
+        assertSomeWorld(
+                reports, report -> report.seen().contains("a parcel that a deletion has voided"));
+        assertSomeWorld(reports, report -> report.seen().contains("a parcel that was taken back"));
+        assertSomeWorld(
+                reports, report -> report.seen().contains("a move that stays without its client"));
     }
 
-    /** Few worlds end with a tree of three levels, so this may have to search further ones. */
-    private static Optional<RespWorlds.Report> firstWithDeepTree(List<RespWorlds.Report> known) {
-        return LongStream.rangeClosed(1, SEARCHED_WORLDS)
-                .mapToObj(
-                        seed ->
-                                seed <= known.size()
-                                        ? known.get((int) seed - 1)
-                                        : RespWorlds.run(seed))
-                .filter(report -> report.levels() >= 3 || report.failure().isPresent())
-                .findFirst();
+    /** For what few worlds show, so that this may have to search further ones. */
+    private static void assertSomeWorld(
+            List<RespWorlds.Report> known, Predicate<RespWorlds.Report> shows) {
+        Optional<RespWorlds.Report> first =
+                LongStream.rangeClosed(1, SEARCHED_WORLDS)
+                        .mapToObj(
+                                seed ->
+                                        seed <= known.size()
+                                                ? known.get((int) seed - 1)
+                                                : RespWorlds.run(seed))
+                        .filter(report -> shows.test(report) || report.failure().isPresent())
+                        .findFirst();
+        assertThat(first).hasValueSatisfying(report -> assertThat(report.failure()).isEmpty());
     }
 
     @Test
