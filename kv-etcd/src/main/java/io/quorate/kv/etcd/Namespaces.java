@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * The namespaces as one front end sees them: it serves some from replicas, and relays the calls of
@@ -74,7 +76,31 @@ final class Namespaces {
         Destination replica = served.get(name);
         return replica != null
                 ? replica
-                : relay.to(router.orElseThrow(), name, budgetOf(name).buffers(), spoolOf(name));
+                : relay.to(
+                        router.orElseThrow(),
+                        name,
+                        budgetOf(name).buffers(),
+                        spoolOf(name),
+                        revisionObserver(name));
+    }
+
+    /**
+     * A relayed call may go on after a replica has come to this node, which must then not answer
+     * behind that call's revisions.
+     */
+    private LongConsumer revisionObserver(String name) {
+        BooleanSupplier isSame = pin(name);
+        return revision -> {
+            ServedNamespace replica = served.get(name);
+            if (replica != null && isSame.getAsBoolean()) {
+                replica.store.observeRevision(revision);
+            }
+        };
+    }
+
+    /** See {@link NamespaceRouter#pin}. */
+    BooleanSupplier pin(String name) {
+        return router.orElseThrow().pin(name);
     }
 
     ClientBudget budgetOf(String name) {

@@ -15,6 +15,7 @@ import io.quorate.kv.protocol.KvCaller;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -30,12 +31,16 @@ final class PortRouting implements Destination {
     /** Empty at the shared port. */
     private final Optional<String> own;
 
+    /** False once the namespace of an own port is deleted; its connections may still be open. */
+    private final BooleanSupplier isInUse;
+
     /** The calls of further namespaces that may stay open indefinitely. */
     private final ClosableSet<NamespaceCall> waiting = new ClosableSet<>();
 
     PortRouting(Namespaces namespaces, Optional<String> own) {
         this.namespaces = namespaces;
         this.own = own;
+        this.isInUse = own.map(namespaces::pin).orElse(() -> true);
     }
 
     private String namespaceOf(KvCaller caller) {
@@ -55,6 +60,10 @@ final class PortRouting implements Destination {
 
     private CallListener open(String namespace, EtcdMethod method, Call call) {
         Destination destination = namespaces.destinationOf(namespace);
+        if (!isInUse.getAsBoolean()) {
+            call.fail(EtcdException.notBegun());
+            return request -> {};
+        }
         if (own.isEmpty() && destination == namespaces.ofDefault()) {
             return destination.open(method, call);
         }
@@ -113,7 +122,7 @@ final class PortRouting implements Destination {
         if (own.isEmpty()) {
             return namespaces.ofDefault().page(uri, caller);
         }
-        return namespaces.isStopping()
+        return namespaces.isStopping() || !isInUse.getAsBoolean()
                 ? CompletableFuture.completedFuture(Pages.unavailable(uri))
                 : namespaces.destinationOf(own.get()).page(uri, named(caller));
     }

@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd;
 
 import com.google.common.base.Suppliers;
+import com.google.protobuf.Message;
 import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.etcd.service.CallListener;
 import io.quorate.kv.etcd.service.Destination;
@@ -95,6 +96,16 @@ final class ServedNamespace extends StoreFrontEnd implements NamespaceFrontEnd, 
         if (calls.isClosed() && calls.items().isEmpty()) {
             drained.complete(null);
         }
+    }
+
+    @Override
+    public CompletableFuture<?> prepareRelayed(Message request) {
+        return services.get()
+                .prepareRelayed(request)
+                .exceptionally(
+                        failure -> {
+                            throw asStopIfLeft(EtcdException.of(failure));
+                        });
     }
 
     @Override

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The namespaces of a front end. A connection is served by this node's replica of its namespace, or
@@ -75,20 +77,26 @@ final class Namespaces implements Transfers {
         return new Added(name, connections, address);
     }
 
+    /** Serves a new connection of the shared port. */
+    void serve(Channel channel) {
+        String namespace =
+                router.map(known -> known.namespaceOf(Callers.of(channel)))
+                        .orElse(NamespaceRouter.DEFAULT);
+        transfer(channel, new Arrival(namespace, Arrival.Reason.SHARED_PORT), UnreadInput.NONE);
+    }
+
     /**
-     * Serves a new connection.
-     *
-     * @param owner the namespace of its port; empty for the shared port
+     * What serves the new connections of a namespace's own port, until that namespace is deleted.
      */
-    void serve(Channel channel, Optional<String> owner) {
-        Arrival arrival =
-                owner.isPresent()
-                        ? new Arrival(owner.get(), Arrival.Reason.OWN_PORT)
-                        : new Arrival(
-                                router.map(known -> known.namespaceOf(Callers.of(channel)))
-                                        .orElse(NamespaceRouter.DEFAULT),
-                                Arrival.Reason.SHARED_PORT);
-        transfer(channel, arrival, UnreadInput.NONE);
+    Consumer<Channel> ownPort(String owner) {
+        BooleanSupplier exists = router.orElseThrow().pin(owner);
+        return channel -> {
+            if (exists.getAsBoolean()) {
+                transfer(channel, new Arrival(owner, Arrival.Reason.OWN_PORT), UnreadInput.NONE);
+            } else {
+                channel.close();
+            }
+        };
     }
 
     @Override

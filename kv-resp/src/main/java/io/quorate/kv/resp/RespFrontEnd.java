@@ -21,6 +21,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -56,7 +57,7 @@ final class RespFrontEnd implements SharedFrontEnd {
         this.namespaces = new Namespaces(node, context.budget(), threads);
         this.sockets = context.budget().addPort();
         try {
-            this.address = open(context.address(), Optional.empty()).address();
+            this.address = open(context.address(), namespaces::serve).address();
         } catch (RuntimeException e) {
             namespaces.stop();
             threads.shutdownGracefully(0, 0, TimeUnit.SECONDS);
@@ -67,22 +68,21 @@ final class RespFrontEnd implements SharedFrontEnd {
         threads.scheduleWithFixedDelay(namespaces.first()::evictStalled, 1, 1, TimeUnit.SECONDS);
     }
 
-    /** Opens the shared port, or that of an owner. */
-    private ListeningPort open(String at, Optional<String> owner) {
+    private ListeningPort open(String at, Consumer<Channel> serving) {
         ListeningPort port =
-                new ListeningPort(at, threads, sockets, channel -> accept(channel, owner));
+                new ListeningPort(at, threads, sockets, channel -> accept(channel, serving));
         ports.add(port);
         return port;
     }
 
-    private void accept(Channel channel, Optional<String> owner) {
+    private void accept(Channel channel, Consumer<Channel> serving) {
         tls.ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
         if (!AcceptedConnections.permit(channel).admit()) {
             namespaces.first().refuse(channel);
         } else if (tls.isPresent()) {
-            channel.pipeline().addLast(new Handshake(() -> namespaces.serve(channel, owner)));
+            channel.pipeline().addLast(new Handshake(() -> serving.accept(channel)));
         } else {
-            namespaces.serve(channel, owner);
+            serving.accept(channel);
         }
     }
 
@@ -100,7 +100,7 @@ final class RespFrontEnd implements SharedFrontEnd {
 
     @Override
     public Port listen(String namespace, String at) {
-        ListeningPort port = open(at, Optional.of(namespace));
+        ListeningPort port = open(at, namespaces.ownPort(namespace));
         return new Port() {
             @Override
             public String address() {

@@ -173,6 +173,22 @@ class NamespacesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void thePortOfADeletedNamespaceDoesNotLeadToANewOneOfItsName(boolean isRelayed)
+            throws IOException {
+        SharedFrontEnd.Port port = cluster.frontEnd(isRelayed).listen("shop", "127.0.0.1:0");
+        SocketClient client = cluster.connect(port.address());
+        assertThat(client.ask("set k old")).isEqualTo("+OK");
+
+        cluster.replicas.remove("shop").close();
+        cluster.nodes.remove("shop");
+        cluster.add("shop");
+
+        assertThat(client.reply()).isEqualTo("(closed)");
+        assertThat(cluster.connect(port.address()).reply()).isEqualTo("(closed)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void aClientOfAnOwnPortNeverLeavesItsNamespace(boolean isRelayed) throws IOException {
         SharedFrontEnd.Port port = cluster.frontEnd(isRelayed).listen("shop", "127.0.0.1:0");
         SocketClient client = cluster.connect(port.address());

@@ -19,11 +19,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /**
  * Two front ends on sockets, of which only the first has replicas of further namespaces. Their
@@ -123,6 +125,12 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
         return NamespacePrefix.of(user)
                 .or(() -> NamespacePrefix.of(password.toUtf8()))
                 .orElse(DEFAULT);
+    }
+
+    @Override
+    public BooleanSupplier pin(String namespace) {
+        FakeNode node = nodes.get(namespace);
+        return () -> Objects.equals(node, nodes.get(namespace));
     }
 
     @Override

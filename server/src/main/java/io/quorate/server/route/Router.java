@@ -60,6 +60,12 @@ public final class Router implements NamespaceRouter {
     }
 
     @Override
+    public BooleanSupplier pin(String namespace) {
+        Optional<Long> id = entry(namespace).map(Namespace::getId);
+        return () -> id.isPresent() && id.equals(entry(namespace).map(Namespace::getId));
+    }
+
+    @Override
     public Tunnel relay(String namespace, String protocol, KvCaller caller) {
         return entry(namespace)
                 .filter(Namespace::getReady)

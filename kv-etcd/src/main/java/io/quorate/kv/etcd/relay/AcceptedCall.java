@@ -100,11 +100,29 @@ final class AcceptedCall extends TunnelEnd implements Call {
             throw frame.unexpected();
         }
         if (method.takesManyRequests() || memory.tryAdd(frame.body().size())) {
-            listener.onRequest(
-                    method.request().getParserForType().parseFrom(frame.body().asByteBuffer()));
+            serve(method.request().getParserForType().parseFrom(frame.body().asByteBuffer()));
         } else {
             refuse(EtcdException.tooManyRequests());
         }
+    }
+
+    /**
+     * A stream's requests stay in order, since it asks for the next only once it has got this one.
+     */
+    private void serve(Message request) {
+        CompletableFuture<?> prepared = replica.prepareRelayed(request);
+        if (prepared.isDone() && !prepared.isCompletedExceptionally()) {
+            listener.onRequest(request);
+            return;
+        }
+        prepared.whenComplete(
+                (done, failure) -> {
+                    if (failure == null) {
+                        later(() -> listener.onRequest(request));
+                    } else {
+                        fail(EtcdException.of(failure));
+                    }
+                });
     }
 
     private void refuse(EtcdException error) {

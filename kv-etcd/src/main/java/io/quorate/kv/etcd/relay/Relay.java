@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,9 +57,15 @@ public final class Relay {
 
     /**
      * A namespace of which this node has no replica, with the memory and the spool of its clients.
+     *
+     * @param onRevision gets the revision of each reply, before the client does
      */
     public Destination to(
-            NamespaceRouter router, String namespace, BufferLimit buffers, ReplySpace spool) {
+            NamespaceRouter router,
+            String namespace,
+            BufferLimit buffers,
+            ReplySpace spool,
+            LongConsumer onRevision) {
         return new Destination() {
             @Override
             public CallListener open(EtcdMethod method, Call call) {
@@ -71,6 +78,7 @@ public final class Relay {
                                 spool,
                                 method,
                                 replyType,
+                                onRevision,
                                 call)
                         .open();
             }

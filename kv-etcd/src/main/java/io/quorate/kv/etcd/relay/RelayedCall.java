@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd.relay;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.api.Bytes;
@@ -14,6 +15,7 @@ import io.quorate.kv.etcd.store.ReplySpace;
 import io.quorate.kv.etcd.store.SpooledList;
 import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.etcd.v3.RangeRequest;
+import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvFailure;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,7 @@ final class RelayedCall extends TunnelEnd {
 
     private final EtcdMethod method;
     private final Message replyType;
+    private final LongConsumer onRevision;
     private final Call call;
     private final ReplySpace spool;
 
@@ -57,11 +61,13 @@ final class RelayedCall extends TunnelEnd {
             ReplySpace spool,
             EtcdMethod method,
             Message replyType,
+            LongConsumer onRevision,
             Call call) {
         super(tunnel, loop, buffers);
         this.spool = spool;
         this.method = method;
         this.replyType = replyType;
+        this.onRevision = onRevision;
         this.call = call;
     }
 
@@ -180,6 +186,10 @@ final class RelayedCall extends TunnelEnd {
 
     private boolean deliver() throws IOException {
         Message reply = replyType.getParserForType().parseFrom(pieces);
+        FieldDescriptor header = reply.getDescriptorForType().findFieldByName("header");
+        if (header != null) {
+            onRevision.accept(((ResponseHeader) reply.getField(header)).getRevision());
+        }
         SpooledReply lists = spooled;
         pieces = ByteString.EMPTY;
         spooled = null;

@@ -1,6 +1,7 @@
 package io.quorate.kv.etcd.service;
 
 import com.google.common.collect.Maps;
+import com.google.protobuf.Message;
 import io.quorate.kv.etcd.lock.Elections;
 import io.quorate.kv.etcd.lock.Locks;
 import io.quorate.kv.etcd.meter.Culprits;
@@ -13,6 +14,8 @@ import io.quorate.kv.etcd.store.ReplySpace;
 import io.quorate.kv.etcd.v3.CampaignRequest;
 import io.quorate.kv.etcd.v3.CompactionRequest;
 import io.quorate.kv.etcd.v3.DeleteRangeRequest;
+import io.quorate.kv.etcd.v3.HashKVRequest;
+import io.quorate.kv.etcd.v3.HashRequest;
 import io.quorate.kv.etcd.v3.LeaderKey;
 import io.quorate.kv.etcd.v3.LeaderRequest;
 import io.quorate.kv.etcd.v3.LeaseGrantRequest;
@@ -249,6 +252,21 @@ public final class EtcdServices implements Destination {
     @Override
     public CallListener open(EtcdMethod method, Call call) {
         return own(method).open(call);
+    }
+
+    @Override
+    public CompletableFuture<?> prepareRelayed(Message request) {
+        return isAnsweredLocally(request)
+                ? store.confirmRevision()
+                : Destination.super.prepareRelayed(request);
+    }
+
+    private static boolean isAnsweredLocally(Message request) {
+        return (request instanceof RangeRequest range && range.getSerializable())
+                || (request instanceof TxnRequest txn && routeOf(txn) == Route.STALE_READ)
+                || (request instanceof WatchRequest watch && !watch.hasCancelRequest())
+                || request instanceof HashRequest
+                || request instanceof HashKVRequest;
     }
 
     @Override

@@ -177,6 +177,12 @@ public interface EtcdStore extends AutoCloseable {
      */
     ResponseHeader header();
 
+    /** Raises the revision of the {@link #header} to one that another replica has returned. */
+    void observeRevision(long revision);
+
+    /** Raises the revision of the {@link #header} to the cluster's, with a linearizable read. */
+    CompletableFuture<?> confirmRevision();
+
     /** Whether this node knows a leader now. */
     boolean hasLeader();
 

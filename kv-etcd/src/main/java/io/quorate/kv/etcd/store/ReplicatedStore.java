@@ -281,6 +281,16 @@ final class ReplicatedStore implements EtcdStore {
     }
 
     @Override
+    public void observeRevision(long revision) {
+        revisions.observeRevision(revision);
+    }
+
+    @Override
+    public CompletableFuture<?> confirmRevision() {
+        return routes.confirmRevisions();
+    }
+
+    @Override
     public boolean hasLeader() {
         return node.servingState().isServing();
     }

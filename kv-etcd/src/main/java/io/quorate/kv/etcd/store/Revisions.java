@@ -47,6 +47,11 @@ final class Revisions {
         isConfirmed = true;
     }
 
+    /** Records a revision that this node returns from another replica. */
+    void observeRevision(long revision) {
+        raise(known, revision);
+    }
+
     private void observe(Summary summary) {
         raise(known, summary.revision());
         raise(compacted, summary.compacted());

@@ -281,6 +281,14 @@ final class Routes {
         return watches.submit(NO_OP);
     }
 
+    /** Updates the {@link Revisions} with a linearizable read, which waits for an election. */
+    CompletableFuture<Result> confirmRevisions() {
+        ServingState state = node.servingState();
+        return state.isServing() || state == ServingState.ELECTING
+                ? confirmations.submit(NO_OP)
+                : CompletableFuture.failedFuture(EtcdException.noLeader());
+    }
+
     private CompletableFuture<Result> confirm(Result local) {
         if (revisions.isConfirmed()) {
             return CompletableFuture.completedFuture(local);

@@ -39,6 +39,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls at a node without a replica, whose tunnels lead to a {@link ServedNode}. */
 class RelayTest implements NamespaceRouter {
@@ -59,6 +61,7 @@ class RelayTest implements NamespaceRouter {
     private final EmbeddedChannel eventLoop = new EmbeddedChannel();
     private final VirtualNode node = new VirtualNode(StoreSettings.DEFAULT, 4 << 20);
     private final BufferLimit buffers = new BufferLimit(4 << 20, () -> 0);
+    private final List<Long> returned = new ArrayList<>();
     private ServedNode replica;
     private Relay relay;
     private Spool spool;
@@ -82,6 +85,39 @@ class RelayTest implements NamespaceRouter {
         assertThat(((PutResponse) allowed.replies.get(0)).getHeader().getRevision()).isEqualTo(2);
         assertThat(denied.outcome).isEqualTo("PERMISSION_DENIED " + ServedNode.DENIED);
         assertThat(buffers.heldBytes() + node.buffers.heldBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Range", "Txn", "Watch", "Hash", "HashKV"})
+    void aReplicaThatMayLagAnswersNothingFromItsOwnState(String method) {
+        RangeRequest stale = prefix("k").setSerializable(true).build();
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addSuccessBuilder().setRequestRange(stale);
+        Map<String, Message> requests =
+                Map.of("Range", stale, "Txn", txn.build(), "Watch", watchOf("k"));
+        node.put("k", "v");
+        Client first = new Client("root", method);
+        Message request = requests.getOrDefault(method, first.method.request());
+        first.ask(request);
+        assertThat(returned).containsExactly(2L);
+
+        node.isSilent = true;
+
+        assertThat(new Client("root", method).ask(request).replies).isEmpty();
+    }
+
+    @Test
+    void aReplicaDoesNotAnswerBehindWhatItsNodeHasRelayed() {
+        RangeRequest.Builder stale = prefix("k").setSerializable(true);
+        node.store.observeRevision(node.put("k", "v"));
+        node.isSilent = true;
+        assertThat(node.range(stale).getCount()).isOne();
+
+        node.store.observeRevision(3);
+        CompletableFuture<?> read = node.store.range(stale.build());
+        run();
+
+        assertThat(read).isNotDone();
     }
 
     @Test
@@ -284,7 +320,7 @@ class RelayTest implements NamespaceRouter {
     }
 
     private Destination destination() {
-        return relay.to(this, "shop", buffers, spool);
+        return relay.to(this, "shop", buffers, spool, returned::add);
     }
 
     private void run() {

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvNode;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Finds the namespace of a client, and a node that has a replica of it. It checks no credentials:
@@ -39,6 +40,14 @@ public interface NamespaceRouter {
      */
     default boolean exists(String namespace) {
         return true;
+    }
+
+    /**
+     * Returns the test whether a name still means the namespace that it means now. It fails for
+     * good once that is deleted, even if another gets its name.
+     */
+    default BooleanSupplier pin(String namespace) {
+        return () -> true;
     }
 
     /**

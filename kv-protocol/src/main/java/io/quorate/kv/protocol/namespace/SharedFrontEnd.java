@@ -27,7 +27,8 @@ public interface SharedFrontEnd extends KvFrontEnd {
     NamespaceFrontEnd add(String namespace, FrontEndContext context);
 
     /**
-     * Opens a port whose clients all belong to a namespace, whether or not that is added here.
+     * Opens a port whose clients all belong to a namespace, whether or not that is added here. The
+     * port never leads to a later namespace of that name.
      *
      * @throws IllegalStateException if the address cannot be bound; the message names it
      */

@@ -112,6 +112,16 @@ public class StubEtcdStore implements EtcdStore {
     }
 
     @Override
+    public void observeRevision(long revision) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<?> confirmRevision() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public boolean hasLeader() {
         throw new UnsupportedOperationException();
     }
