@@ -96,7 +96,8 @@ final class NamespaceCreateCommand extends NamespaceCommand {
                         this::pending,
                         "the nodes go on trying; 'quorate namespace delete " + name + "' gives up");
             }
-            NamespaceOverview overview = client.overviewAtAllNodes();
+            NamespaceOverview overview =
+                    ReportedPorts.await(client, client.overviewAtAllNodes(), name);
             describe(overview, NamespaceClient.find(overview, name));
         }
         return ExitCode.DONE;

@@ -11,6 +11,7 @@ import io.quorate.api.HostPort;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.TypedName;
+import io.quorate.server.route.PortState;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -130,7 +131,10 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
                         (protocol, addresses) ->
                                 out.printf(
                                         "%-5s %s (its own)%n",
-                                        protocol, String.join(",", addresses)));
+                                        protocol,
+                                        addresses.isEmpty()
+                                                ? "open at no node"
+                                                : String.join(",", addresses)));
         sharedAddresses()
                 .forEach(
                         (protocol, addresses) ->
@@ -164,6 +168,7 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
 
     private List<String> ownAddresses(String protocol, int port) {
         return overview.getNodesList().stream()
+                .filter(node -> ReportedPorts.state(node, entry(), protocol) == PortState.OPEN)
                 .flatMap(
                         node ->
                                 HostPort.findLenient(node.getAddressesOrDefault(protocol, ""))

@@ -56,6 +56,7 @@ final class NamespaceUpdateCommand extends NamespaceCommand {
                                     this::pending,
                                     "the nodes go on by themselves; repeat this command to follow them")
                             : client.overview();
+            overview = ReportedPorts.await(client, overview, name);
             describe(overview, NamespaceClient.find(overview, name));
         }
         return ExitCode.DONE;

@@ -1,5 +1,6 @@
 package io.quorate.server.peer;
 
+import io.quorate.admin.v1.OwnPortList;
 import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.api.Member;
@@ -73,6 +74,7 @@ public final class PeerDirectory {
     /** The directories of this node's further namespaces, by group. */
     private final Map<Integer, PeerDirectory> followers = new ConcurrentHashMap<>();
 
+    private volatile OwnPortList ownPorts = OwnPortList.getDefaultInstance();
     private volatile boolean isFollower;
     private volatile Runnable onNewConnection = () -> {};
     private volatile Runnable onChange = () -> {};
@@ -137,7 +139,7 @@ public final class PeerDirectory {
 
     /** Adds what this directory knows of its own node. */
     public void describeSelf(NodeInfo.Builder info) {
-        info.setBoot(ownBoot).setClientAddress(clientAddress(self));
+        info.setBoot(ownBoot).setClientAddress(clientAddress(self)).setOwnPorts(ownPorts);
         Optional.ofNullable(frontEnds.get(self))
                 .ifPresent(own -> info.getFrontEndsBuilder().putAllAddresses(own));
     }
@@ -290,6 +292,28 @@ public final class PeerDirectory {
     /** Records this node's addresses for additional client protocols, once their ports are open. */
     public void setOwnFrontEnds(Map<String, String> addresses) {
         frontEnds.put(self, Map.copyOf(addresses));
+    }
+
+    /**
+     * The own ports of namespaces at a node; empty if its release does not report them. A peer that
+     * is not connected has none, since others may have taken them.
+     */
+    public Optional<OwnPortList> ownPorts(NodeId node) {
+        if (node.equals(self)) {
+            return Optional.of(ownPorts);
+        }
+        Optional<NodeInfo> report = latest(node).filter(info -> isConnected(node));
+        return report.isEmpty()
+                ? Optional.of(OwnPortList.getDefaultInstance())
+                : report.filter(NodeInfo::hasOwnPorts).map(NodeInfo::getOwnPorts);
+    }
+
+    /** Records the own ports of namespaces at this node, and tells the peers of a change. */
+    public void setOwnPorts(OwnPortList ports) {
+        if (!ports.equals(ownPorts)) {
+            ownPorts = ports;
+            announceChange();
+        }
     }
 
     String clientAddress(NodeId node) {

@@ -76,6 +76,7 @@ public final class Overviews {
                         .putAddresses(ClientProtocols.MAIN, peers.clientAddress(member))
                         .setPortOffset(NamespaceAddresses.offset(id, status.membership().members()))
                         .putAllReplicas(reports.of(id));
+        peers.ownPorts(id).ifPresent(node::setOwnPorts);
         if (info.hasRoom()) {
             node.setRoom(info.getRoom());
         }

@@ -33,7 +33,10 @@ public final class NamespaceAddresses {
         this.ports = ports;
     }
 
-    /** A node's address for a namespace: that of the namespace's own port if it has one. */
+    /**
+     * A node's address for a namespace: that of the namespace's own port if it has one, and then
+     * none unless the node has opened that.
+     */
     public String of(Namespace namespace, String protocol, NodeId node) {
         String shared =
                 members().stream()
@@ -41,9 +44,14 @@ public final class NamespaceAddresses {
                         .map(member -> shared(member, protocol))
                         .findFirst()
                         .orElse("");
-        return namespace.containsPorts(protocol)
+        if (!namespace.containsPorts(protocol)) {
+            return shared;
+        }
+        PortState state =
+                PortState.of(peers.ownPorts(node), namespace, protocol, offset(node, members()));
+        return state == PortState.OPEN
                 ? withPort(shared, namespace.getPortsOrThrow(protocol), node)
-                : shared;
+                : "";
     }
 
     /** The address of a member's shared port. The only member falls back to its listen address. */

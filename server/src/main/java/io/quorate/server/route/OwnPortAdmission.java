@@ -13,14 +13,23 @@ import java.util.function.BooleanSupplier;
 /**
  * Puts all native calls at a namespace's own port into that namespace.
  *
+ * @param exists false once the namespace is deleted; the port's connections may still be open
  * @param routed the admission of the shared port
  */
-record OwnPortAdmission(String namespace, KvAdmission routed) implements KvAdmission {
+record OwnPortAdmission(String namespace, BooleanSupplier exists, KvAdmission routed)
+        implements KvAdmission {
     private static final KvService OTHER_NAMESPACE =
             new RefusedCalls(
                     KvFailure.answer(
                             KvErrorCode.INVALID_OPERATION,
                             "this port belongs to one namespace; name none, or use the node's shared port",
+                            false));
+
+    private static final KvService DELETED =
+            new RefusedCalls(
+                    KvFailure.answer(
+                            KvErrorCode.UNAVAILABLE,
+                            "the namespace of this port was deleted; see 'quorate namespace list'",
                             false));
 
     @Override
@@ -30,6 +39,9 @@ record OwnPortAdmission(String namespace, KvAdmission routed) implements KvAdmis
 
     @Override
     public KvService servedTo(KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
+        if (!exists.getAsBoolean()) {
+            return DELETED;
+        }
         return caller.namespace().orElse(namespace).equals(namespace)
                 ? routed.servedTo(caller.inNamespace(namespace), method, hasGivenUp)
                 : OTHER_NAMESPACE;

@@ -2,6 +2,8 @@ package io.quorate.server.route;
 
 import com.google.common.collect.Sets;
 import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.OwnPortList;
+import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvFrontEnd;
@@ -11,6 +13,7 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.RecurringTask;
@@ -29,7 +32,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps this node listening at the own ports of all namespaces in its copy of the catalog. */
+/**
+ * Keeps this node listening at the own ports of all namespaces in its copy of the catalog, and
+ * reports which of them it has opened.
+ */
 @Singleton
 @Replicated
 public final class OwnPorts implements NodeService, StatusPart {
@@ -49,6 +55,7 @@ public final class OwnPorts implements NodeService, StatusPart {
     private final Catalog catalog;
     private final NamespaceAddresses addresses;
     private final RelayTargets targets;
+    private final PeerDirectory peers;
     private final RecurringTask task;
     private final Map<String, SharedPort> byProtocol = new ConcurrentHashMap<>();
 
@@ -63,11 +70,13 @@ public final class OwnPorts implements NodeService, StatusPart {
             Catalog catalog,
             NamespaceAddresses addresses,
             RelayTargets targets,
+            PeerDirectory peers,
             Scheduler scheduler) {
         this.self = self;
         this.catalog = catalog;
         this.addresses = addresses;
         this.targets = targets;
+        this.peers = peers;
         this.task =
                 new RecurringTask(
                         scheduler,
@@ -98,7 +107,12 @@ public final class OwnPorts implements NodeService, StatusPart {
      */
     private synchronized long follow() {
         Set<Binding> wanted = isStopped ? Set.of() : wanted();
-        for (Binding obsolete : Sets.difference(open.keySet(), wanted).immutableCopy()) {
+        Set<Binding> unwanted = Sets.difference(open.keySet(), wanted).immutableCopy();
+        if (!unwanted.isEmpty()) {
+            // Closing waits for clients, and another namespace may take the port meanwhile.
+            report(Sets.intersection(wanted, open.keySet()));
+        }
+        for (Binding obsolete : unwanted) {
             Objects.requireNonNull(open.remove(obsolete)).closing().run();
         }
         List<String> failures = new ArrayList<>();
@@ -110,7 +124,20 @@ public final class OwnPorts implements NodeService, StatusPart {
             }
         }
         problems = failures;
+        report(wanted);
         return wanted.isEmpty() ? RecurringTask.IDLE : PERIOD_MILLIS;
+    }
+
+    private void report(Set<Binding> tried) {
+        OwnPortList.Builder list = OwnPortList.newBuilder();
+        for (Binding binding : tried) {
+            list.addPortsBuilder()
+                    .setNamespaceId(binding.namespaceId())
+                    .setProtocol(binding.protocol())
+                    .setPort(HostPort.findLenient(binding.address()).map(HostPort::port).orElse(0))
+                    .setOpen(open.containsKey(binding));
+        }
+        peers.setOwnPorts(list.build());
     }
 
     private Set<Binding> wanted() {
@@ -136,8 +163,14 @@ public final class OwnPorts implements NodeService, StatusPart {
         return wanted;
     }
 
-    private boolean takesWrites(Binding binding) {
+    /** Empty once the namespace is deleted, even if another has got its name. */
+    private Optional<Namespace> entryOf(Binding binding) {
         return catalog.known(binding.namespace())
+                .filter(entry -> entry.getId() == binding.namespaceId());
+    }
+
+    private boolean takesWrites(Binding binding) {
+        return entryOf(binding)
                 .filter(Namespace::getReady)
                 .filter(entry -> targets.takeWrites(entry, binding.protocol()))
                 .isPresent();
@@ -168,13 +201,16 @@ public final class OwnPorts implements NodeService, StatusPart {
     }
 
     /** It has no node, which would be that of {@code default}. */
-    private static FrontEndContext contextOf(Binding binding, FrontEndContext shared) {
+    private FrontEndContext contextOf(Binding binding, FrontEndContext shared) {
         return new FrontEndContext(
                 binding.address(),
                 shared.tls(),
                 shared.certificates(),
                 shared.messageBytesMax(),
-                new OwnPortAdmission(binding.namespace(), shared.admission()),
+                new OwnPortAdmission(
+                        binding.namespace(),
+                        () -> entryOf(binding).isPresent(),
+                        shared.admission()),
                 shared.administers(),
                 Optional.empty(),
                 shared.budget());

@@ -7,7 +7,8 @@
  *   <li>Those of other nodes: {@code Relay} opens tunnels to the {@code RelayTargets}. {@code
  *       RelayedCalls} sends native calls through them, each to an {@code AcceptedCall}.
  *   <li>Ports: {@code RoutedAdmission} at the node's, and {@link OwnPorts} and {@code
- *       OwnPortAdmission} at a namespace's own; {@link NamespaceAddresses}.
+ *       OwnPortAdmission} at a namespace's own; {@link NamespaceAddresses} advertises those whose
+ *       {@link PortState} is open.
  * </ul>
  */
 @NullMarked

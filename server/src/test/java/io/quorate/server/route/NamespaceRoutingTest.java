@@ -13,10 +13,12 @@ import io.quorate.admin.v1.GetUsersRequest;
 import io.quorate.admin.v1.LoginRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
+import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipRequest;
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BlockingSink;
 import io.quorate.kv.protocol.KvConnection;
@@ -40,9 +42,11 @@ import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.process.UnusedPorts;
+import io.quorate.server.catalog.Catalog;
 import io.quorate.server.meter.Meters;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.OpenPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -102,7 +106,10 @@ class NamespaceRoutingTest {
                                 call(shared, KvMethod.STATUS, StatusRequest.getDefaultInstance())
                                         .toString()
                                         .contains(":" + taken.getLocalPort()));
+                TestNodes.await(() -> portAtFourth(namespaces) == PortState.FAILED);
+                assertThat(addressOfFourth(namespaces)).isEmpty();
             }
+            TestNodes.await(() -> addressOfFourth(namespaces).equals("localhost:" + (port + 3)));
             KvConnection local = connect("localhost:" + port, KvSecurity.NONE);
             KvConnection relayed = connect("localhost:" + (port + 3), KvSecurity.NONE);
 
@@ -262,6 +269,24 @@ class NamespaceRoutingTest {
                                     .contains("the namespace cannot be served now"));
             TestNodes.await(() -> namespaces.replica(2, "default").health().state().isServing());
         }
+    }
+
+    private static PortState portAtFourth(TestNamespaces namespaces) {
+        return PortState.of(
+                namespaces.part(1, PeerDirectory.class).ownPorts(NodeId.of(4)),
+                shop(namespaces),
+                "grpc",
+                3);
+    }
+
+    private static String addressOfFourth(TestNamespaces namespaces) {
+        return namespaces
+                .part(1, NamespaceAddresses.class)
+                .of(shop(namespaces), "grpc", NodeId.of(4));
+    }
+
+    private static Namespace shop(TestNamespaces namespaces) {
+        return namespaces.part(1, Catalog.class).known("shop").orElseThrow();
     }
 
     private static StoredUser alice() {
