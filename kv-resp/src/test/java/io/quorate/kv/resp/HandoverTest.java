@@ -2,17 +2,21 @@ package io.quorate.kv.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.resp.TestFrontEnd.Peer;
 import io.quorate.kv.resp.program.roster.Roster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A push at one node serves the clients that are blocked at another, before any later command. */
 class HandoverTest {
@@ -290,6 +294,22 @@ class HandoverTest {
 
         assertThat(worker.replies().endsWith("$1 x")).isEqualTo(isAnswered);
         assertThat(worker.channel.isOpen()).isEqualTo(isAnswered);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {KvErrorCode.NO_QUORUM, KvErrorCode.INVALID_OPERATION})
+    void aReplyThatCouldNotBeCollectedIsAskedForAgain(String refusal) {
+        worker.ask("blmove k d left right 0");
+        follower.node.otherwise =
+                run -> CompletableFuture.failedFuture(KvFailure.answer(refusal, "refused", false));
+        producer.ask("rpush k x");
+        follower.passMillis(12_000);
+        assertThat(worker.replies()).isEmpty();
+
+        follower.node.otherwise = Supplier::get;
+        follower.passMillis(2_000);
+
+        assertThat(worker.replies()).isEqualTo("$1 x");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.resp.TestFrontEnd.Peer;
+import io.quorate.kv.resp.program.roster.Roster;
 import org.junit.jupiter.api.Test;
 
 /** The front end of a further namespace has timers only while somebody needs them. */
@@ -49,6 +50,7 @@ class IdleNamespaceTest {
         leader.node.status.clearMembers();
         leader.passSeconds(3);
         leader.node.tick(0);
+        leader.node.tick(Roster.HOLD_MILLIS);
 
         assertThat(producer.ask("lrange jobs 0 -1", "publish a 1")).isEqualTo("*1 $1 x :0");
     }
