@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvError;
@@ -49,7 +50,10 @@ import org.jspecify.annotations.Nullable;
 public final class BatchWrites {
     private static final int PART_BYTES_MAX = 2 * BatchMerger.FULL_BYTES;
 
-    /** The outcome of a write that has run, if neither node has its reply any more. */
+    /**
+     * The outcome of a write that has run, if neither node has its reply any more. Nodes of 0.4.0
+     * compare all its fields, so it must get no reason and no other text.
+     */
     private static final ErrorDetail REPLY_LOST =
             ErrorDetail.newBuilder()
                     .setCode(KvErrorCode.OUTCOME_UNKNOWN)
@@ -165,12 +169,12 @@ public final class BatchWrites {
 
     /** A session that has run a merged write rejects its retry as acknowledged. */
     private KvOutcome.Replied replyToRetry(SessionCall call, Throwable failure) {
-        if (Failures.unwrap(failure) instanceof KvException rejected
+        if (FutureFailure.of(failure) instanceof KvException rejected
                 && rejected.error() instanceof KvError.BadSequence bad
                 && bad.acknowledged() == call.sequence()) {
             return replica.recentReply(call).orElseThrow(() -> KvFailure.answer(REPLY_LOST));
         }
-        throw new CompletionException(Failures.unwrap(failure));
+        throw new CompletionException(FutureFailure.of(failure));
     }
 
     /**
@@ -178,7 +182,8 @@ public final class BatchWrites {
      * reply, this node looks for its own, once it has applied the write.
      */
     public CompletionStage<WriteReply> recover(WriteRequest request, KvFailure failure) {
-        if (!failure.detail().equals(REPLY_LOST)) {
+        if (!failure.detail().getCode().equals(KvErrorCode.OUTCOME_UNKNOWN)
+                || !failure.detail().getRecorded()) {
             return CompletableFuture.failedStage(failure);
         }
         SessionCall call = Commands.session(request).orElseThrow();
@@ -244,7 +249,7 @@ public final class BatchWrites {
     /** A full disk refuses an entry if any of its writes adds data. The others may still run. */
     private CompletionStage<Void> separateIfDiskIsFull(List<Write> writes, Throwable failure) {
         return writes.size() > 1
-                        && Failures.unwrap(failure) instanceof ConsensusException refused
+                        && FutureFailure.of(failure) instanceof ConsensusException refused
                         && refused.error() instanceof ConsensusError.DiskFull
                 ? proposeEachAlone(writes)
                 : CompletableFuture.failedStage(failure);

@@ -13,7 +13,9 @@ import io.quorate.api.SubmitLimits;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.runtime.host.QueuedLanes;
+import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.storage.Storages;
+import io.quorate.runtime.support.OpenResults;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -78,9 +80,9 @@ class VersioningRaceTest {
                         "int count = running.commands.get() + 1; running.commands.set(count); return count"),
         @Planted(
                 in = VersionCheck.class,
-                right = "running.commands.incrementAndGet() < waits.countMax()",
+                right = "running.commands.incrementAndGet() < polls.countMax()",
                 wrong =
-                        "running.commands.get() + 1 < waits.countMax() && running.commands.incrementAndGet() > 0")
+                        "running.commands.get() + 1 < polls.countMax() && running.commands.incrementAndGet() > 0")
     })
     void commandsShareOneCheckUpToTheLimit() {
         explore(
@@ -101,11 +103,7 @@ class VersioningRaceTest {
                 });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = Waits.class,
-                    right = "private synchronized void postpone(Wait<?> wait) { checkRunning();",
-                    wrong = "private synchronized void postpone(Wait<?> wait) {"))
+    @RaceTest(@Planted(in = OpenResults.class, right = "failure = why;", wrong = ""))
     void aCommandWhoseCheckMeetsTheCloseEnds() {
         explore(
                 100,
@@ -127,14 +125,14 @@ class VersioningRaceTest {
         final VersionedClock state = new VersionedClock();
         final QueuedLanes lanes = new QueuedLanes();
         final QueuedEngine engine = new QueuedEngine(state);
-        final Waits waits = new Waits(lanes, 2);
+        final Polls polls = new Polls(lanes, Duration.ofMillis(5), 2);
         final VersionCheck versions =
                 new VersionCheck(
                         engine,
                         new ReplicatedContext(state, new SessionRows(false), () -> 0),
                         null,
                         new ReadRetries(engine, lanes, TIMEOUT, 10),
-                        waits,
+                        polls,
                         TIMEOUT,
                         lanes::nanoTime);
         final List<CompletionStage<?>> results = new CopyOnWriteArrayList<>();
@@ -147,7 +145,7 @@ class VersioningRaceTest {
             check(
                     results.stream().filter(Replicas::isDone).count() == 1,
                     "the third command is refused");
-            waits.fail(new ConsensusError.Closed());
+            polls.fail(new ConsensusError.Closed());
             engine.requests.runAll();
             check(readsOf(engine) == 1, "one read serves the others");
             check(results.stream().allMatch(Replicas::isDone), "each has ended");
