@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Writes entries in order, in batches. One batch is in flight while the next is filled. The entries
@@ -55,6 +56,9 @@ final class BatchWriter implements AutoCloseable {
     private long sentCount;
 
     private long written;
+
+    /** How many entries of the batch in flight are written. */
+    private final AtomicLong confirmed = new AtomicLong();
 
     BatchWriter(KvClient client) {
         this.client = client;
@@ -93,10 +97,11 @@ final class BatchWriter implements AutoCloseable {
         try {
             CompletableFuture.allOf(sent.toArray(new CompletableFuture<?>[0])).join();
         } catch (CompletionException e) {
-            written += sent.stream().filter(call -> !call.isCompletedExceptionally()).count();
+            written += confirmed.get();
             throw written == 0 ? e : partiallyDone(e);
         }
         written = sentCount;
+        confirmed.set(0);
     }
 
     private void send() {
@@ -113,7 +118,7 @@ final class BatchWriter implements AutoCloseable {
                                                     entry.family(), entry.key(), entry.value())));
         }
         if (!lasting.isEmpty()) {
-            calls.add(session.commit(Transaction.blind(lasting.toArray(new Mutation[0]))));
+            calls.add(commit(lasting));
         }
         sent = calls;
         sentCount = count;
@@ -121,9 +126,27 @@ final class BatchWriter implements AutoCloseable {
         nextBytes = 0;
     }
 
+    /** Writes in halves what exceeds the cluster's limit of commands. */
+    private CompletableFuture<Long> commit(List<Mutation> puts) {
+        int half = puts.size() / 2;
+        return session.commit(Transaction.blind(puts.toArray(new Mutation[0])))
+                .thenApply(version -> confirmed.addAndGet(puts.size()))
+                .exceptionallyCompose(
+                        failure ->
+                                half > 0 && DeletionInParts.isTooLarge(failure)
+                                        ? commit(puts.subList(0, half))
+                                                .thenCompose(
+                                                        first ->
+                                                                commit(
+                                                                        puts.subList(
+                                                                                half, puts.size())))
+                                        : CompletableFuture.failedFuture(failure));
+    }
+
     private CompletableFuture<Long> putUntil(Instant deadline, EntryLine entry) {
         long millis = Math.max(1, Duration.between(Instant.now(), deadline).toMillis());
-        return session.put(entry.family(), entry.key(), entry.value(), Duration.ofMillis(millis));
+        return session.put(entry.family(), entry.key(), entry.value(), Duration.ofMillis(millis))
+                .thenApply(version -> confirmed.incrementAndGet());
     }
 
     /** Sends the last batch, and waits for it. */

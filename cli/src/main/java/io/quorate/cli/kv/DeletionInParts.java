@@ -59,12 +59,12 @@ record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
     }
 
     /**
-     * Whether the node rejected a deletion because the range has too many keys or bytes. A node
-     * returns the same error code for a malformed range, but {@link Mutation.DeleteRange} rejects
-     * such a range before it is sent.
+     * Whether the node rejected a transaction because it has too many keys or bytes. A node returns
+     * the same error code for a malformed range, but {@link Mutation.DeleteRange} rejects such a
+     * range before it is sent.
      */
-    static boolean isTooLarge(CompletionException failure) {
-        return failure.getCause() instanceof KvClientException refused
+    static boolean isTooLarge(Throwable failure) {
+        return CommandRunner.cause(failure) instanceof KvClientException refused
                 && refused.code().equals(KvErrorCode.INVALID_OPERATION);
     }
 }

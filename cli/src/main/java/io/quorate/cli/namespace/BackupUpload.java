@@ -13,9 +13,16 @@ import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Sends a backup to the founder of a new namespace, from where an earlier attempt has stopped. */
+/**
+ * Sends a backup to the founder of a new namespace, from where an earlier attempt has stopped. A
+ * part that a node refuses is halved, since each has its own limit of requests.
+ */
 record BackupUpload(KvNamespaces calls, Namespace namespace, Path file) {
-    private static final int PART_BYTES = 512 << 10;
+    private static final int PART_BYTES_MAX = 512 << 10;
+
+    /** A node takes a request of this size whatever its limit of commands. */
+    private static final int PART_BYTES_MIN = 32 << 10;
+
     private static final long PAUSE_MILLIS = 100;
 
     /** How long the founder may take nothing, as while it starts. */
@@ -26,12 +33,20 @@ record BackupUpload(KvNamespaces calls, Namespace namespace, Path file) {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             long received = send(0, new byte[0]);
             Deadline deadline = Deadline.after(PATIENCE);
+            int partBytes = PART_BYTES_MAX;
             while (received < size) {
-                byte[] part = new byte[(int) Math.min(PART_BYTES, size - received)];
+                byte[] part = new byte[(int) Math.min(partBytes, size - received)];
                 in.seek(received);
                 in.readFully(part);
                 long before = received;
-                received = send(before, part);
+                try {
+                    received = send(before, part);
+                } catch (KvClientException e) {
+                    if (!e.isInvalid() || part.length <= PART_BYTES_MIN) {
+                        throw e;
+                    }
+                    partBytes = part.length / 2;
+                }
                 progress.update(received, size, "");
                 if (received > before) {
                     deadline = Deadline.after(PATIENCE);
