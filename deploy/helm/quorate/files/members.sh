@@ -60,21 +60,16 @@ check_config() {
 
 # Kubernetes restarts the pods from the last to the first, and does not look at earlier ones.
 check_restarts() {
-    voters=0 up=0 down='' skipped=''
-    for node in $(echo "$members" | awk '$2 == "voter" { print $1 }'); do
-        # Those that leave or are demoted no longer vote when the pods restart.
-        [ "$(wanted "$node" 3)" = voter ] || continue
-        voters=$((voters + 1))
-        if "$quorate" status --dir /etc/quorate --endpoints "$(member "$node" 3)" --timeout 30 \
-            >/dev/null 2>&1; then
-            up=$((up + 1)) skipped=$down
-        else
-            down="$down $(wanted "$node" 1)"
-        fi
+    set --
+    for node in $(echo "$members" | awk '{ print $1 }'); do
+        case $(wanted "$node" 3) in
+        voter) set -- "$node" "$@" ;;
+        learner) set -- "$node" "$@" --demoted "$node" ;;
+        *) set -- "$@" --removed "$node" ;;
+        esac
     done
-    [ -z "$skipped" ] || [ $((2 * (up - 1))) -gt "$voters" ] ||
-        fail "a restart of another pod would stop the cluster, since these are down:$skipped." \
-            "Bring them back first, or accept the outage with --no-hooks."
+    "$quorate" cluster may-stop --in-turn --timeout 60 "$@" ||
+        fail "the pods cannot restart safely now. Mend that first, or accept an outage with --no-hooks."
 }
 
 # Before an upgrade or a rollback: removes the nodes whose pods it will delete.

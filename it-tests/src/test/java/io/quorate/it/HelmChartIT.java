@@ -175,7 +175,7 @@ class HelmChartIT {
     private static void replaceSecond(ChartPods pods, ChartRelease three, Container second)
             throws Exception {
         loseVolume(pods, 1, second);
-        fails(pods.runJob(three, "check"), "would stop the cluster, since these are down: shop-1");
+        fails(pods.runJob(three, "check"), "namespace default has no quorum without node 3");
         Container replace = pods.start(three, 0, QUORATE, "cluster", "replace", "2");
         while (replace.process().isAlive()) {
             // As Kubernetes does after each exit.

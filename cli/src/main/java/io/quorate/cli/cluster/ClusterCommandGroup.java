@@ -54,6 +54,7 @@ public final class ClusterCommandGroup extends JsonCommand implements Subcommand
                 .with("resize", ClusterResizeCommand.class)
                 .with("rebalance", ClusterRebalanceCommand.class)
                 .with("drain", ClusterDrainCommand.class)
+                .with("may-stop", ClusterMayStopCommand.class)
                 .with("transfer-leader", ClusterTransferCommand.class)
                 .with("switch-engine", ClusterSwitchEngineCommand.class)
                 .with("snapshot", ClusterSnapshotCommand.class)

@@ -9,6 +9,7 @@
  *   <li>Members: {@code MemberChangeCommand}, {@code ClusterAddCommand}, {@code
  *       ClusterReplaceCommand}, {@code ClusterResizeCommand}, {@code CatchUp}. {@code ManagedNodes}
  *       starts and stops those of a local cluster.
+ *   <li>Whether nodes may stop: {@code ClusterMayStopCommand}, {@code StopVerdict}.
  *   <li>The engine: {@code ClusterSwitchEngineCommand}, {@code EngineText}.
  *   <li>Backups: {@code ClusterBackupCommand}, {@code ArchiveCommand}, {@code
  *       ClusterRestoreCommand}.

@@ -3,16 +3,17 @@ package io.quorate.cli.namespace;
 import io.quorate.admin.v1.ListNamespacesRequest;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceStatus;
-import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.Warning;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientException;
+import io.quorate.server.placement.RunningQuorum;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What commands about the whole cluster tell of its further namespaces. */
@@ -27,7 +28,7 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
     }
 
     /** Empty if the cluster cannot have any namespaces. */
-    private static NamespaceOverview overview(KvAdmin admin) {
+    public static NamespaceOverview overview(KvAdmin admin) {
         try {
             return admin.namespaces()
                     .list(ListNamespacesRequest.newBuilder().setMayBeOutdated(true).build());
@@ -63,31 +64,10 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
 
     /** The namespaces that a node could not get back from a majority of their other replicas. */
     public static List<String> dependingOn(KvAdmin admin, NodeId node) {
-        return overview(admin).getNamespacesList().stream()
-                .filter(each -> dependsOn(each, node))
-                .map(each -> each.getEntry().getName())
+        return RunningQuorum.allOf(overview(admin)).stream()
+                .filter(quorum -> quorum.needs(Set.of(node.value())))
+                .map(RunningQuorum::namespace)
                 .toList();
-    }
-
-    private static boolean dependsOn(NamespaceStatus namespace, NodeId node) {
-        List<ReplicaStatus> voters =
-                namespace.getReplicasList().stream()
-                        .filter(
-                                each ->
-                                        each.getState().getVotes()
-                                                || each.getCourse() != ReplicaStatus.Course.JOINING)
-                        .toList();
-        long others =
-                voters.stream()
-                        .filter(
-                                each ->
-                                        each.getNode() != node.value()
-                                                && each.getUp()
-                                                && each.getState().getVotes())
-                        .count();
-        return namespace.getEntry().getReady()
-                && voters.stream().anyMatch(each -> each.getNode() == node.value())
-                && 2 * others <= voters.size();
     }
 
     /**

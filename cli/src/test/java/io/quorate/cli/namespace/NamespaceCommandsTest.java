@@ -7,9 +7,14 @@ import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.replica.OpenNamespaces;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -101,6 +106,47 @@ class NamespaceCommandsTest {
         done("namespace delete shop --yes");
         refused("namespace describe shop", 1, "there is no namespace shop");
         assertThat(List.of(1, 3, 4)).allMatch(node -> replicasAt(node).equals(Set.of("jobs")));
+    }
+
+    @Test
+    void aNodeMayStopOrLeaveOnlyIfAllItsNamespacesCanSpareIt() throws IOException {
+        start(5);
+        new TestNamespaces(nodes).create("shop", "raft", 1, 2, 3);
+        new TestNamespaces(nodes).create("jobs", "paxos", 1);
+        TestNodes.await(() -> run("cluster may-stop 2 4").exit() == 0);
+        assertThat(run("cluster may-stop 3 4 5").out()).contains("default has no quorum");
+        assertThat(run("cluster may-stop 3 4 --demoted 5").out()).contains("default has no quorum");
+        assertThat(run("cluster may-stop 1 --json").out())
+                .contains("\"mayStop\":false", "jobs has no quorum");
+        done("cluster may-stop 5 4 3 2 1 --in-turn");
+        refused("cluster may-stop 6", 2, "not a member");
+
+        nodes.stop(1);
+        TestNodes.await(() -> done("status").contains("a namespace cannot serve"));
+        assertThat(done("status")).doesNotContain("survives");
+        TestNodes.await(() -> run("cluster may-stop 4").exit() == 0);
+        assertThat(run("cluster may-stop 2").out()).contains("shop has no quorum");
+        assertThat(run("cluster may-stop 5 4 3 2 1 --in-turn").exit()).isEqualTo(1);
+        done("cluster may-stop 5 4 3 2 --in-turn --removed 1");
+        refused("cluster remove 2 --force", 1, "shop would lose its majority");
+    }
+
+    @Test
+    void importsAndCopiesFitIntoSmallCommands() throws IOException {
+        start(1, "consensus.command_bytes_max=16KiB", "kv.value_bytes_max=4KiB");
+        Random random = new Random(1);
+        String lines =
+                IntStream.range(100, 300)
+                        .mapToObj(
+                                key ->
+                                        "{\"key\":\"k%d\",\"value\":\"%x\"}\n"
+                                                .formatted(key, new BigInteger(16_000, random)))
+                        .collect(Collectors.joining());
+        done("kv import " + Files.writeString(directory.resolve("lines"), lines));
+        done("namespace create copy --from default");
+        assertThat(done("kv export --namespace copy"))
+                .hasLineCount(200)
+                .isEqualTo(done("kv export"));
     }
 
     @Test

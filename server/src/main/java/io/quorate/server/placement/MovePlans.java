@@ -3,10 +3,12 @@ package io.quorate.server.placement;
 import static io.quorate.server.placement.NamespaceChecks.invalid;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.quorate.admin.v1.MovePlan;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.admin.v1.NamespaceNode;
+import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.PlanMovesRequest;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
@@ -14,9 +16,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * Plans the moves of replicas, and enters them into a catalog. Its functions are pure, and refuse
@@ -62,6 +65,7 @@ public record MovePlans(List<NamespaceNode> nodes) {
                 addMove(plan, namespace, after);
             }
         }
+        warnOfBlockedMoves(plan, catalog);
         nodes.stream()
                 .filter(node -> !node.getUp() && !drained.contains(node.getNode()))
                 .forEach(
@@ -84,11 +88,19 @@ public record MovePlans(List<NamespaceNode> nodes) {
                     "namespace %s will span %d zones instead of %d"
                             .formatted(namespace.getName(), zones(after), zones(before)));
         }
-        if (namespace.getPhase() == Namespace.Phase.SETTLED
-                && 2 * before.stream().filter(this::isUp).count() <= before.size()) {
-            plan.addWarnings(
-                    "namespace %s moves only once a majority of its nodes %s is up; if those are lost or removed, delete it, and restore a backup"
-                            .formatted(namespace.getName(), before));
+    }
+
+    private void warnOfBlockedMoves(MovePlan.Builder plan, NamespaceCatalog catalog) {
+        Set<String> moved =
+                plan.getMovesList().stream()
+                        .map(MovePlan.Move::getName)
+                        .collect(Collectors.toSet());
+        for (RunningQuorum quorum : RunningQuorum.allOf(Overviews.of(catalog, nodes))) {
+            if (moved.contains(quorum.namespace()) && !quorum.holds()) {
+                plan.addWarnings(
+                        "namespace %s moves only once a majority runs: %s; if those are lost or removed, delete it, and restore a backup"
+                                .formatted(quorum.namespace(), quorum.text()));
+            }
         }
     }
 
@@ -188,23 +200,18 @@ public record MovePlans(List<NamespaceNode> nodes) {
     /**
      * Refuses if a node that could still be drained is needed for the majority of a namespace. Once
      * it is no member, its replica cannot be reached.
+     *
+     * @param staying the members after the change, which may remove several
      */
-    void requireDispensable(NamespaceCatalog catalog, int node) {
-        for (Namespace namespace : catalog.getNamespacesList()) {
-            List<Integer> voters =
-                    Stream.concat(
-                                    namespace.getNodesList().stream(),
-                                    namespace.getLeavingList().stream())
-                            .filter(each -> !namespace.getJoiningList().contains(each))
-                            .toList();
-            long others =
-                    voters.stream()
-                            .filter(each -> each != node && member(each).isPresent())
-                            .count();
-            if (isUp(node) && voters.contains(node) && 2 * others <= voters.size()) {
+    void requireDispensable(NamespaceCatalog catalog, int node, Set<Integer> staying) {
+        for (NamespaceStatus namespace : Overviews.of(catalog, nodes).getNamespacesList()) {
+            RunningQuorum quorum = RunningQuorum.of(namespace);
+            if (isUp(node)
+                    && quorum.voters().contains(node)
+                    && quorum.needs(Sets.difference(quorum.voters(), staying))) {
                 throw invalid(
-                        "namespace %s would lose its majority for good, so not even --force removes node %d while it is up; first: quorate cluster drain %2$d"
-                                .formatted(namespace.getName(), node));
+                        "namespace %s would lose its majority (%s), so not even --force removes node %d while it is up; first delete the namespace, or run: quorate cluster drain %3$d"
+                                .formatted(quorum.namespace(), quorum.text(), node));
             }
         }
     }

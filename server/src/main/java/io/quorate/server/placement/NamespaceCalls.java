@@ -27,10 +27,12 @@ import io.quorate.server.peer.Features;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Serves the calls of operators about namespaces, at any node. It does no authorization. */
 @Singleton
@@ -100,20 +102,25 @@ public final class NamespaceCalls {
 
     /** Fails unless the namespaces can do without a node that is to be removed. */
     public CompletionStage<Void> checkLeaver(NodeId node, MembershipChange change) {
-        if (change.forced()) {
-            return CompletableFuture.completedStage(catalog.known())
-                    .thenAccept(
-                            known ->
-                                    new MovePlans(overviews.nodes())
-                                            .requireDispensable(known, node.value()));
+        if (catalog.known().getRevision() == 0) {
+            return CompletableFuture.completedStage(null);
         }
-        return catalog.known().getRevision() == 0
-                ? CompletableFuture.completedStage(null)
-                : catalog.read()
-                        .thenAccept(
-                                now ->
-                                        new MovePlans(overviews.nodes())
-                                                .requireUnused(now, node.value()));
+        if (!change.forced()) {
+            return catalog.read()
+                    .thenAccept(
+                            now ->
+                                    new MovePlans(overviews.nodes())
+                                            .requireUnused(now, node.value()));
+        }
+        Set<Integer> staying =
+                change.members().stream()
+                        .map(member -> member.id().value())
+                        .collect(Collectors.toSet());
+        return CompletableFuture.completedStage(catalog.known())
+                .thenAccept(
+                        known ->
+                                new MovePlans(reportedNodes())
+                                        .requireDispensable(known, node.value(), staying));
     }
 
     /** Reads the catalog, also while some members lack its program. */

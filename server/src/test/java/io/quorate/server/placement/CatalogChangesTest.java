@@ -3,6 +3,7 @@ package io.quorate.server.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Sets;
 import io.quorate.admin.v1.CreateNamespaceRequest;
 import io.quorate.admin.v1.DeleteNamespaceRequest;
 import io.quorate.admin.v1.MovePlan;
@@ -15,6 +16,7 @@ import io.quorate.admin.v1.ReplicaState;
 import io.quorate.admin.v1.UpdateNamespaceRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -168,14 +170,69 @@ class CatalogChangesTest {
 
     @Test
     void forceDoesNotRemoveTheMajorityOfANamespaceWhileItIsUp() {
-        createReady();
-        plans.requireDispensable(catalog.build(), 1);
+        createRunning();
+        force(1);
         nodes.remove(2);
-        plans.requireDispensable(catalog.build(), 4);
-        assertThatThrownBy(() -> plans.requireDispensable(catalog.build(), 1))
-                .hasMessageContaining("drain 1");
+        force(4);
+        assertThatThrownBy(() -> force(1)).hasMessageContaining("drain 1");
         change(1, node -> node.setUp(false));
-        plans.requireDispensable(catalog.build(), 1);
+        force(1);
+    }
+
+    @Test
+    void onlyReplicasThatRunCountForARemovalOrADrain() {
+        createRunning();
+        assertThatThrownBy(() -> plans.requireDispensable(catalog.build(), 1, Set.of(3, 4)))
+                .hasMessageContaining("drain 1");
+        change(3, node -> node.setUp(false));
+        assertThatThrownBy(() -> force(1)).hasMessageContaining("do not run: [3]");
+        change(3, node -> node.setUp(true).clearReplicas());
+        assertThatThrownBy(() -> force(1)).hasMessageContaining("do not run: [3]");
+        force(3);
+        assertThat(drain(1).getWarningsList()).isEmpty();
+        change(2, NamespaceNode.Builder::clearReplicas);
+        assertThat(drain(1).getWarnings(0)).contains("moves only once", "do not run: [2, 3]");
+    }
+
+    @Test
+    void aMovingReplicaCountsWhileItVotes() {
+        createRunning();
+        plans.start(catalog, catalog.build(), drain(1));
+        run(4, false);
+        assertThat(voters()).containsExactly(1, 2, 3);
+        run(4, true);
+        assertThat(voters()).containsExactly(1, 2, 3, 4);
+        run(1, false);
+        assertThat(voters()).containsExactly(2, 3, 4);
+        run(1, true);
+        catalog.getNamespacesBuilder(0).clearLeaving().clearJoining();
+        assertThat(voters()).containsExactly(2, 3, 4);
+    }
+
+    private Set<Integer> voters() {
+        return RunningQuorum.allOf(Overviews.of(catalog.build(), nodes)).get(0).voters();
+    }
+
+    private void createRunning() {
+        createReady();
+        List.of(1, 2, 3).forEach(node -> run(node, true));
+    }
+
+    private void run(int id, boolean votes) {
+        change(
+                id,
+                node ->
+                        node.putReplicas(
+                                1,
+                                ReplicaState.newBuilder()
+                                        .setEngine("raft")
+                                        .setVotes(votes)
+                                        .build()));
+    }
+
+    private void force(int node) {
+        plans.requireDispensable(
+                catalog.build(), node, Sets.difference(Set.of(1, 2, 3, 4), Set.of(node)));
     }
 
     @Test
