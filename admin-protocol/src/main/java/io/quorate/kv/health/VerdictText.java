@@ -97,6 +97,10 @@ final class VerdictText {
         if (nodes == 1 || (bearable > 0 && verdict.state() == ClusterVerdict.State.HEALTHY)) {
             return "";
         }
+        // The figure is that of default, and a further namespace may have stopped already.
+        if (verdict.concerns().stream().anyMatch(each -> each.kind().equals("namespaces"))) {
+            return bearable == 0 ? "one more loss stops the namespace default" : "";
+        }
         return switch (bearable) {
             case 0 -> "one more loss stops it";
             case 1 -> "the cluster survives 1 more loss";

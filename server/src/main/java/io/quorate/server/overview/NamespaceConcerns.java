@@ -1,5 +1,7 @@
 package io.quorate.server.overview;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
@@ -7,6 +9,7 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.placement.Overviews;
+import io.quorate.server.placement.RunningQuorum;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.OpenNamespaces;
 import io.quorate.server.status.ConcernKind;
@@ -14,16 +17,17 @@ import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tells operators in the node's own status that further namespaces need them. It gives numbers and
@@ -33,8 +37,11 @@ import java.util.stream.Collectors;
 @Replicated
 final class NamespaceConcerns implements StatusPart {
 
-    /** A start, an election or a failed step of a move is over sooner. */
-    private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** A failed step of a move is over sooner. */
+    private static final long TROUBLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The nodes report at different times, so a leader that hands over seems absent for less. */
+    private static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** A status may be asked for often, and its other parts cost little. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -44,8 +51,9 @@ final class NamespaceConcerns implements StatusPart {
     private final Predicate<String> hasConcerns;
     private final LongSupplier nanoTime;
     private final Map<Long, Long> troubledSinceNanos = new HashMap<>();
+    private final Map<Long, Long> stoppedSinceNanos = new HashMap<>();
     private long countedNanos;
-    private long lasting;
+    private List<String> problems = List.of();
 
     @Inject
     NamespaceConcerns(
@@ -81,50 +89,103 @@ final class NamespaceConcerns implements StatusPart {
 
     @Override
     public void addTo(StatusReply.Builder status) {
-        long count = countLasting();
-        if (count > 0) {
+        for (String problem : problems()) {
             StatusPart.concern(
                     status,
                     ConcernKind.NAMESPACES,
-                    (count == 1 ? "a namespace" : count + " namespaces")
-                            + " of node "
-                            + self
-                            + (count == 1 ? " has" : " have")
-                            + " no leader, a replica that fails, or another problem",
+                    problem,
                     "find which, and look at their status",
                     "quorate namespace list");
         }
     }
 
-    private synchronized long countLasting() {
+    private synchronized List<String> problems() {
         long now = nanoTime.getAsLong();
         if (now - countedNanos >= FRESH_NANOS) {
             countedNanos = now;
-            Set<Long> troubled =
-                    namespaces.get().stream()
-                            .filter(this::isTroubled)
-                            .map(each -> each.getEntry().getId())
-                            .collect(Collectors.toSet());
-            troubledSinceNanos.keySet().retainAll(troubled);
-            troubled.forEach(id -> troubledSinceNanos.putIfAbsent(id, now));
-            lasting =
-                    troubledSinceNanos.values().stream()
-                            .filter(since -> now - since >= LASTING_NANOS)
-                            .count();
+            problems =
+                    problemsOf(
+                            namespaces.get().stream().filter(RunningQuorum::shouldServe).toList());
         }
-        return lasting;
+        return problems;
     }
 
-    /** A namespace that is being restored has no leader for as long as that takes. */
+    /** Each node reports every outage, since the nodes of that namespace may all be down. */
+    private List<String> problemsOf(List<NamespaceStatus> all) {
+        Set<Long> stopped =
+                Sets.union(
+                        ids(
+                                all,
+                                each ->
+                                        each.getReplicasList().stream()
+                                                .noneMatch(ReplicaStatus::getUp)),
+                        lasting(
+                                ids(all, NamespaceConcerns::seemsStopped),
+                                stoppedSinceNanos,
+                                OUTAGE_NANOS));
+        Set<Long> missing = ids(all, this::lacksOwnReplica);
+        Set<Long> troubled =
+                Sets.difference(
+                        lasting(ids(all, this::isTroubled), troubledSinceNanos, TROUBLE_NANOS),
+                        missing);
+        List<String> found = new ArrayList<>();
+        if (!stopped.isEmpty()) {
+            found.add(count(stopped) + " cannot serve");
+        }
+        if (!missing.isEmpty()) {
+            found.add("node " + self + " does not run its replica of " + count(missing));
+        }
+        if (!troubled.isEmpty()) {
+            found.add("node " + self + " has a problem in " + count(troubled));
+        }
+        return found;
+    }
+
+    private static String count(Set<Long> ids) {
+        return ids.size() == 1 ? "a namespace" : ids.size() + " namespaces";
+    }
+
+    private static Set<Long> ids(List<NamespaceStatus> all, Predicate<NamespaceStatus> which) {
+        return all.stream()
+                .filter(which)
+                .map(each -> each.getEntry().getId())
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Notes since when each namespace is among {@code ids}, and returns those that have been for
+     * long.
+     */
+    private Set<Long> lasting(Set<Long> ids, Map<Long, Long> sinceNanos, long nanosMin) {
+        sinceNanos.keySet().retainAll(ids);
+        ids.forEach(id -> sinceNanos.putIfAbsent(id, countedNanos));
+        return Maps.filterValues(sinceNanos, since -> countedNanos - since >= nanosMin).keySet();
+    }
+
+    /** The voters are known exactly only outside a move. */
+    private static boolean seemsStopped(NamespaceStatus namespace) {
+        return namespace.getLeader() == 0
+                || (!namespace.getMoving() && !RunningQuorum.of(namespace).holds());
+    }
+
+    private boolean lacksOwnReplica(NamespaceStatus namespace) {
+        return own(namespace)
+                .anyMatch(
+                        replica ->
+                                replica.getCourse() == ReplicaStatus.Course.STAYING
+                                        && !replica.getState().getVotes());
+    }
+
     private boolean isTroubled(NamespaceStatus namespace) {
-        Optional<ReplicaStatus> own =
-                namespace.getReplicasList().stream()
-                        .filter(replica -> replica.getNode() == self.value())
-                        .findFirst();
-        return own.isPresent()
-                && namespace.getEntry().getReady()
-                && (namespace.getLeader() == 0
-                        || !own.get().getState().getProblem().isEmpty()
-                        || hasConcerns.test(namespace.getEntry().getName()));
+        return own(namespace)
+                .anyMatch(
+                        replica ->
+                                !replica.getState().getProblem().isEmpty()
+                                        || hasConcerns.test(namespace.getEntry().getName()));
+    }
+
+    private Stream<ReplicaStatus> own(NamespaceStatus namespace) {
+        return namespace.getReplicasList().stream()
+                .filter(replica -> replica.getNode() == self.value());
     }
 }

@@ -24,30 +24,54 @@ class NamespaceConcernsTest {
                     () -> TimeUnit.SECONDS.toNanos(seconds));
 
     @BeforeEach
-    void lead() {
-        shop.setLeader(1).getEntryBuilder().setName("shop").setReady(true);
-        shop.addReplicasBuilder().setNode(1);
+    void runThreeReplicas() {
+        shop.setLeader(2).getEntryBuilder().setName("shop").setReady(true);
+        for (int node = 1; node <= 3; node++) {
+            shop.addReplicasBuilder().setNode(node).setUp(true).getStateBuilder().setVotes(true);
+        }
     }
 
     @Test
-    void anElectionIsNoConcernButALastingLackOfALeaderIs() {
+    void aHandOverIsNoConcernButALackOfALeaderIs() {
         shop.setLeader(0);
         assertThat(after(0)).isEmpty();
-        assertThat(after(29)).isEmpty();
-        assertThat(after(1)).contains("a namespace of node 1").doesNotContain("shop");
+        assertThat(after(2)).isEmpty();
+        assertThat(after(1)).isEqualTo("a namespace cannot serve");
         shop.setLeader(2);
         assertThat(after(1)).isEmpty();
     }
 
     @Test
-    void aReplicaThatFailsOrHasConcernsCounts() {
-        shop.getReplicasBuilder(0).getStateBuilder().setProblem("its store is damaged");
+    void aLeaderWithoutAQuorumCannotServe() {
+        shop.getReplicasBuilder(0).setNode(4).clearState();
+        shop.getReplicasBuilder(2).setUp(false);
         after(0);
-        assertThat(after(30)).isNotEmpty();
+        assertThat(after(3)).isEqualTo("a namespace cannot serve");
+    }
+
+    @Test
+    void theLossOfASoleReplicaElsewhereIsReportedAtOnce() {
+        shop.setLeader(0).clearReplicas().addReplicasBuilder().setNode(2);
+        assertThat(after(0)).isEqualTo("a namespace cannot serve");
+        shop.getEntryBuilder().setEnding(true);
+        assertThat(after(1)).isEmpty();
+    }
+
+    @Test
+    void anOwnReplicaThatDoesNotRunIsReportedAtOnce() {
         shop.getReplicasBuilder(0).clearState();
+        assertThat(after(0)).isEqualTo("node 1 does not run its replica of a namespace");
+    }
+
+    @Test
+    void theProblemsOfARunningReplicaCountIfTheyLast() {
+        shop.getReplicasBuilder(0).getStateBuilder().setProblem("a step has failed");
+        assertThat(after(0)).isEmpty();
+        assertThat(after(30)).isEqualTo("node 1 has a problem in a namespace");
+        shop.getReplicasBuilder(0).getStateBuilder().clearProblem();
         hasConcerns = true;
         assertThat(after(1)).isNotEmpty();
-        shop.getReplicasBuilder(0).setNode(2);
+        shop.getReplicasBuilder(0).setNode(4);
         assertThat(after(1)).isEmpty();
     }
 
