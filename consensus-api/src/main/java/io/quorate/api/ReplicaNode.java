@@ -270,8 +270,8 @@ public final class ReplicaNode implements AutoCloseable {
             if (!(e.error() instanceof ConsensusError.Corrupt)) {
                 throw e;
             }
-            await(node.repairSnapshot(number).orElseThrow(() -> e), Optional.empty(), "");
-            return opening.get();
+            await(node.repair(number).orElseThrow(() -> e), Optional.empty(), "");
+            return openRepaired(number, opening);
         }
     }
 

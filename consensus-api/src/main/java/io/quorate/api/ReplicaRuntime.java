@@ -178,10 +178,11 @@ public interface ReplicaRuntime {
         Group open(int group, StateMachine state);
 
         /**
-         * Starts to replace the damaged snapshot of a closed group by a peer's, and returns the
-         * future of that repair. Empty if no snapshot is damaged, or the group has no peer.
+         * Starts to repair one damaged log or snapshot of a closed group from its peers, and
+         * returns the future of that repair. Empty if nothing is damaged, or only the snapshot of a
+         * group without peers.
          */
-        Optional<CompletableFuture<Void>> repairSnapshot(int group);
+        Optional<CompletableFuture<Void>> repair(int group);
 
         /**
          * Asks to join a group, and completes when this node is a member and stores the group. The

@@ -135,21 +135,11 @@ public final class HistoryStore {
      */
     public static HistoryStore ofDamagedGroup(
             NodeId node, DamagedStorage storage, UUID opening, Collection<Integer> logs) {
-        return ofDamaged(node, storage, opening, withFirst(logs));
-    }
-
-    /** As {@link #ofDamagedGroup}, for a node with many groups. */
-    public static HistoryStore ofDamagedNode(NodeId node, DamagedStorage storage, UUID opening) {
-        return ofDamaged(node, storage, opening, NODE_RECORD);
-    }
-
-    private static HistoryStore ofDamaged(
-            NodeId node, DamagedStorage storage, UUID opening, Set<Integer> keys) {
         return new HistoryStore(
                 new NodeStorage(node, storage.incarnation()),
                 opening,
                 storage::note,
-                keys,
+                withFirst(logs),
                 () -> 0,
                 false,
                 note -> {});

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.LogListener;
 import io.quorate.api.ReplicaLog;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.repair.LogGaps;
 import io.quorate.runtime.storage.SharedStorage;
 import java.util.List;
 import java.util.Map;
@@ -195,6 +196,27 @@ final class Catalog {
         freeDropped();
     }
 
+    /**
+     * Ends the repair of a log: it then consists of the records in {@code repaired}. After a crash,
+     * it has either all its old records or all these. Blocks.
+     */
+    void closeGaps(int name, int stored, LogGaps repaired) {
+        synchronized (this) {
+            append(CatalogContents.putGaps(name, repaired));
+        }
+        awaitDurable();
+        storage.releaseDurably(stored, repaired.firstLsn());
+        long last;
+        synchronized (this) {
+            append(CatalogContents.removeGaps(name));
+            // Earlier releases can open the storage again once it has no record of gaps.
+            last = log.lastLsn();
+            rewriteAfter(last);
+        }
+        awaitDurable();
+        storage.releaseDurably(SharedStorage.CATALOG, last + 1);
+    }
+
     private void freeDropped() {
         List<Integer> logs = List.copyOf(dropped);
         awaitDurable();
@@ -216,14 +238,18 @@ final class Catalog {
         long lsn = log.append(List.of(record));
         contents.apply(record);
         if (lsn - rewrittenFrom > 2L * contents.size() + SPARE_RECORDS) {
-            rewrittenFrom = lsn + 1;
-            rewrittenTo = log.append(contents.records());
-            Invariant.check(
-                    rewrittenTo - lsn == contents.size(),
-                    "the catalog has %d entries, and is rewritten with %d records",
-                    contents.size(),
-                    rewrittenTo - lsn);
+            rewriteAfter(lsn);
         }
+    }
+
+    private void rewriteAfter(long lsn) {
+        rewrittenFrom = lsn + 1;
+        rewrittenTo = log.append(contents.records());
+        Invariant.check(
+                rewrittenTo - lsn == contents.size(),
+                "the catalog has %d entries, and is rewritten with %d records",
+                contents.size(),
+                rewrittenTo - lsn);
     }
 
     private synchronized void releaseRewritten(long durableLsn) {

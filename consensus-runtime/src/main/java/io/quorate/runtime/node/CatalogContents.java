@@ -2,6 +2,7 @@ package io.quorate.runtime.node;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.runtime.repair.LogGaps;
 import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -10,9 +11,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +26,15 @@ final class CatalogContents {
     private static final int REPLICA = 1;
     private static final int REMOVED = 2;
     private static final int LIFE = 3;
+    private static final int GAPS = 4;
+    private static final int REPAIRED = 5;
 
     private record Founded(int group, long founders) {}
 
     private final Map<Integer, StoredReplica> replicas = new ConcurrentHashMap<>();
+
+    /** By the name of their log. */
+    private final Map<Integer, LogGaps> gaps = new ConcurrentSkipListMap<>();
 
     /**
      * The {@link Lineage#life} of the last removed group, for each group number and hash of the
@@ -44,6 +52,15 @@ final class CatalogContents {
         return replicas.values();
     }
 
+    Optional<LogGaps> gaps(int log) {
+        return Optional.ofNullable(gaps.get(log));
+    }
+
+    /** The name of a group's first log that awaits its repair. */
+    Optional<Integer> logWithGaps(int group) {
+        return gaps.keySet().stream().filter(log -> CatalogLogs.groupOf(log) == group).findFirst();
+    }
+
     /** Whether a group with this number is stored, or ever was. */
     boolean hasHad(int group) {
         return replicas.containsKey(group)
@@ -55,7 +72,7 @@ final class CatalogContents {
 
     /** The number of records that {@link #records} returns. */
     int size() {
-        return replicas.size() + lives.size();
+        return replicas.size() + lives.size() + gaps.size();
     }
 
     /**
@@ -84,6 +101,29 @@ final class CatalogContents {
         return life(REMOVED, group, over);
     }
 
+    /**
+     * The log record that sets the gaps of a log. Builds that would run an engine on it refuse this
+     * record.
+     */
+    static Bytes putGaps(int log, LogGaps found) {
+        return Fields.write(
+                out -> {
+                    out.writeByte(GAPS);
+                    out.writeInt(log);
+                    out.writeLong(found.firstLsn());
+                    out.writeLong(found.lastLsn());
+                    Fields.bytes(out, found.lost());
+                });
+    }
+
+    static Bytes removeGaps(int log) {
+        return Fields.write(
+                out -> {
+                    out.writeByte(REPAIRED);
+                    out.writeInt(log);
+                });
+    }
+
     private static Bytes life(int kind, int group, Lineage over) {
         return Fields.write(
                 out -> {
@@ -104,6 +144,7 @@ final class CatalogContents {
                         records.add(
                                 life(LIFE, founded.group, new Lineage(founded.founders, life))));
         new TreeMap<>(replicas).values().forEach(replica -> records.add(put(replica)));
+        gaps.forEach((log, found) -> records.add(putGaps(log, found)));
         return records;
     }
 
@@ -121,17 +162,28 @@ final class CatalogContents {
                             StoredReplica replica = StoredReplica.readFrom(in);
                             replicas.put(replica.group(), replica);
                         }
-                        case REMOVED -> replicas.remove(readLife(in));
+                        case REMOVED -> forget(readLife(in));
                         case LIFE -> readLife(in);
+                        case GAPS ->
+                                gaps.put(
+                                        in.readInt(),
+                                        new LogGaps(
+                                                in.readLong(), in.readLong(), Fields.bytes(in)));
+                        case REPAIRED -> gaps.remove(in.readInt());
                         default ->
                                 throw new ConsensusError.Mismatch(
                                                 "kind of record in the list of groups",
-                                                "1 to " + LIFE,
+                                                "1 to " + REPAIRED,
                                                 Integer.toString(kind))
                                         .asException();
                     }
                     return kind;
                 });
+    }
+
+    private void forget(int group) {
+        replicas.remove(group);
+        gaps.keySet().removeIf(log -> CatalogLogs.groupOf(log) == group);
     }
 
     private int readLife(DataInputStream in) throws IOException {

@@ -60,8 +60,8 @@ public final class GroupNode implements ReplicaRuntime.Node {
     /** The groups that are being added, opened, joined or removed. Guarded by this. */
     private final Set<Integer> changing = new HashSet<>();
 
-    /** The last repair of each group's snapshot, for which a caller may wait. */
-    private final Map<Integer, CompletableFuture<Void>> snapshotRepairs = new ConcurrentHashMap<>();
+    /** The last repair of each group, for which a caller may wait. */
+    private final Map<Integer, CompletableFuture<Void>> repairs = new ConcurrentHashMap<>();
 
     private volatile @Nullable ConsensusError failure;
 
@@ -186,6 +186,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     }
 
     private HostedGroup build(int number, StateMachine state, Optional<Bytes> blank) {
+        repair.requireNoGaps(number);
         GroupRestore.adopt(number, state, settings, node);
         return new HostedGroup(
                 node.catalog().get(number),
@@ -216,10 +217,11 @@ public final class GroupNode implements ReplicaRuntime.Node {
     }
 
     @Override
-    public Optional<CompletableFuture<Void>> repairSnapshot(int group) {
+    public Optional<CompletableFuture<Void>> repair(int group) {
         return changing(
                 group,
                 () -> {
+                    failRepair(group, invalid("another thread is opening group " + group));
                     Optional<CompletableFuture<Void>> started =
                             Optional.ofNullable(node.catalog().contents().get(group))
                                     .filter(
@@ -227,22 +229,22 @@ public final class GroupNode implements ReplicaRuntime.Node {
                                                     node.plan()
                                                             .storageSettings()
                                                             .bool(WalStorageProvider.REPAIR))
-                                    .flatMap(repair::repairSnapshot);
-                    failRepair(group, invalid("another thread is opening group " + group));
-                    started.ifPresent(fetched -> snapshotRepairs.put(group, fetched));
+                                    .flatMap(repair::repair);
+
+                    started.ifPresent(outcome -> repairs.put(group, outcome));
                     return started;
                 });
     }
 
     private void failRepair(int group, ConsensusException why) {
-        CompletableFuture<Void> fetched = snapshotRepairs.remove(group);
-        if (fetched != null) {
-            fetched.completeExceptionally(why);
+        CompletableFuture<Void> outcome = repairs.remove(group);
+        if (outcome != null) {
+            repair.abort(outcome, why);
         }
     }
 
     private void failRepairs(ConsensusError why) {
-        snapshotRepairs.keySet().forEach(group -> failRepair(group, why.asException()));
+        repairs.values().forEach(outcome -> outcome.completeExceptionally(why.asException()));
     }
 
     @Override
@@ -342,10 +344,11 @@ public final class GroupNode implements ReplicaRuntime.Node {
         changing(
                 group,
                 () -> {
+                    failRepair(group, invalid("group " + group + " was removed"));
                     node.catalog().remove(group);
                     restores.refresh(group);
                     node.backups().ifPresent(scheduler -> scheduler.remove(group));
-                    failRepair(group, invalid("group " + group + " was removed"));
+
                     return true;
                 });
     }

@@ -251,9 +251,14 @@ public final class NestedNode implements AutoCloseable {
         return new Hosted(node.prepare(group, state, blank));
     }
 
-    /** See {@link ReplicaRuntime.Node#repairSnapshot}. */
-    public Optional<CompletableFuture<Void>> repairSnapshot(int group) {
-        return node.repairSnapshot(group);
+    /** Whether a group has lost records of its log, and so cannot be opened before its repair. */
+    public boolean hasGaps(int group) {
+        return parts.catalog().contents().logWithGaps(group).isPresent();
+    }
+
+    /** See {@link ReplicaRuntime.Node#repair}. */
+    public Optional<CompletableFuture<Void>> repair(int group) {
+        return node.repair(group);
     }
 
     /** Deletes the log and the snapshots of a closed replica. Blocks. */

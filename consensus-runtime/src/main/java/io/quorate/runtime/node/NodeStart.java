@@ -6,11 +6,8 @@ import io.quorate.api.Providers;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
-import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.LaneSource;
-import io.quorate.runtime.repair.Repair;
-import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.repair.RepairedStart;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.LogFormats;
@@ -20,8 +17,6 @@ import io.quorate.runtime.storage.WalStorageProvider;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -98,20 +93,11 @@ public final class NodeStart {
 
     private void repair(ConsensusError.Corrupt damage) {
         LOG.warn("node {} has found: {}", context.node(), damage.message());
-        try (DamagedStorage storage = DamagedStorage.open(context, formats);
-                Transport transport =
-                        connect(
-                                HistoryStore.ofDamagedNode(
-                                        context.node(), storage, UUID.randomUUID()));
-                Repair repair = SharedRepair.ofLog(storage, plan, environment, transport)) {
-            transport.start();
-            RepairableGroup.await(repair.start(damage, OptionalLong.of(0), plan.nodes()), context)
-                    .ifPresent(
-                            source ->
-                                    logRepaired(
-                                            damage.file()
-                                                    + " was damaged or missing, and the repair took "
-                                                    + source));
+        try (DamagedStorage storage = DamagedStorage.open(context, formats)) {
+            SharedRepair.confine(storage, damage, environment);
+            LOG.warn(
+                    "node {} has rewritten its log; a group that has lost records is repaired when it is opened",
+                    context.node());
         } catch (IOException e) {
             throw new ConsensusException(
                     new ConsensusError.StorageFailed(
@@ -124,11 +110,6 @@ public final class NodeStart {
                     ? new ConsensusException(damage, e)
                     : e;
         }
-    }
-
-    private Transport connect(HistoryStore store) {
-        return environment.gate(
-                plan, store, plan.transports().apply(store.boot(), SharedStorage.OWNER));
     }
 
     private void logRepaired(String what) {

@@ -1,23 +1,29 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.SnapshotStore;
-import io.quorate.api.Transport;
-import io.quorate.runtime.repair.Repair;
+import io.quorate.runtime.repair.GapRepair;
+import io.quorate.runtime.repair.LogGaps;
 import io.quorate.runtime.repair.RepairLink;
 import io.quorate.runtime.repair.Scrubber;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The repair of a node's shared storage: of its log before the node starts, and by a scrubber while
- * it runs.
+ * The repair of a node's shared storage. Before the node starts, {@link #confine} makes a damaged
+ * log readable again, without any peer. Each group that has lost something is repaired when it is
+ * opened, so the others need not wait for it. A scrubber finds damage while the node runs.
  */
 public final class SharedRepair {
     private static final Logger LOG = LoggerFactory.getLogger(SharedRepair.class);
@@ -50,7 +57,12 @@ public final class SharedRepair {
                         node.storage().files(),
                         logs,
                         log -> groupOf(log).map(HostedGroup::engine),
-                        link(node.plan(), node.environment(), node.transport(), logs),
+                        new RepairLink(
+                                node.plan().cluster(),
+                                node.self(),
+                                node.transport(),
+                                node.environment().lanes().ownLanes("repair"),
+                                logs::tag),
                         new Scrubber.Pace(
                                 SCRUB_TICK,
                                 node.plan()
@@ -60,56 +72,32 @@ public final class SharedRepair {
     }
 
     /**
-     * Creates the repair of a damaged log, for a node that has not started. It finds the groups by
-     * replaying the catalog (the log that lists the node's groups) from its {@linkplain
-     * DamagedStorage#outlines outlines}, which exist even for damaged records.
+     * Writes a damaged log again, for a node that has not started, and records the {@link LogGaps}
+     * of each group. The catalog is replayed from its outlines, which exist even for damaged
+     * records.
      *
-     * @param transport a transport that only the repair uses
+     * @param damage the error that prevented the node from starting
      */
-    public static Repair ofLog(
-            DamagedStorage storage,
-            ReplicaRuntime.NodePlan plan,
-            NodeEnvironment environment,
-            Transport transport) {
+    public static void confine(
+            DamagedStorage storage, ConsensusError.Corrupt damage, NodeEnvironment environment)
+            throws IOException {
+        if (!storage.has(damage)) {
+            throw damage.asException();
+        }
         CatalogContents catalog = new CatalogContents();
         storage.outlines(SharedStorage.CATALOG).forEach(catalog::apply);
-        for (int group : new TreeSet<>(plan.removedGroups())) {
-            StoredReplica removed = catalog.get(group);
-            if (removed != null) {
-                catalog.apply(CatalogContents.remove(group, removed.lineage()));
-            }
-        }
         CatalogLogs logs = new CatalogLogs(catalog, environment::formatOf);
+        Map<Integer, DamagedStorage.Replacement> kept = new TreeMap<>();
         for (StoredReplica replica : catalog.all()) {
-            for (String engine : replica.enginesByLog().values()) {
-                if (environment.formatOf(engine).isEmpty()) {
-                    throw storage.refusal(
-                            "the engine '"
-                                    + engine
-                                    + "' of group "
-                                    + replica.group()
-                                    + " is missing, or cannot repair a log");
-                }
+            for (int name : replica.enginesByLog().keySet()) {
+                int stored = logs.stored(name).orElseThrow();
+                LogGaps.find(storage, stored, catalog.gaps(name))
+                        .ifPresent(gaps -> catalog.apply(CatalogContents.putGaps(name, gaps)));
+                kept.put(stored, storage.remains(stored));
             }
         }
-        return new Repair(
-                storage,
-                Optional.of(logs),
-                link(plan, environment, transport, logs),
-                progress -> LOG.warn("node {} {}", plan.self().id(), progress));
-    }
-
-    private static RepairLink link(
-            ReplicaRuntime.NodePlan plan,
-            NodeEnvironment environment,
-            Transport transport,
-            CatalogLogs logs) {
-        return new RepairLink(
-                plan.cluster(),
-                plan.self().id(),
-                transport,
-                environment.lanes().ownLanes("repair"),
-                logs::tag);
+        kept.put(SharedStorage.CATALOG, DamagedStorage.Replacement.of(catalog.records()));
+        storage.replace(kept, logs::isKept);
     }
 
     void start() {
@@ -120,11 +108,91 @@ public final class SharedRepair {
         return Optional.ofNullable(groups.apply(CatalogLogs.groupOf(log)));
     }
 
-    /**
-     * Starts to replace a closed group's damaged snapshot with a peer's; see {@link
-     * ReplicaRuntime.Node#repairSnapshot}.
-     */
-    Optional<CompletableFuture<Void>> repairSnapshot(StoredReplica replica) {
+    /** Throws {@link ConsensusError.Corrupt} if no engine may run on a log of the group. */
+    void requireNoGaps(int group) {
+        if (logs.catalog().logWithGaps(group).isPresent()) {
+            throw node.storage().corrupt("group " + group + " has lost records of its log");
+        }
+    }
+
+    /** See {@link ReplicaRuntime.Node#repair}. */
+    Optional<CompletableFuture<Void>> repair(StoredReplica replica) {
+        return logs.catalog()
+                .logWithGaps(replica.group())
+                .map(log -> repairLog(replica, log))
+                .or(() -> repairSnapshot(replica));
+    }
+
+    private CompletableFuture<Void> repairLog(StoredReplica replica, int log) {
+        try {
+            if (logs.format(log).isEmpty()) {
+                throw node.storage()
+                        .corrupt(
+                                "the engine '%s' of group %d is missing, or cannot repair a log"
+                                        .formatted(
+                                                replica.enginesByLog().get(log), replica.group()));
+            }
+            GapRepair repair = new GapRepair(node.storage(), logs, log);
+            CompletableFuture<Void> fetched =
+                    repair.missing()
+                            .map(missing -> fetchCommands(replica, repair, missing))
+                            .orElseGet(CompletableFuture::allOf);
+            CompletableFuture<Void> repaired = new CompletableFuture<>();
+            fetched.thenRun(() -> finish(log, repair, repaired))
+                    .whenComplete(
+                            (done, failure) -> {
+                                repair.close();
+                                if (failure == null) {
+                                    repaired.complete(null);
+                                } else {
+                                    repaired.completeExceptionally(failure);
+                                }
+                            });
+            repaired.whenComplete((done, failure) -> fetched.cancel(false));
+            return repaired;
+        } catch (ConsensusException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private CompletableFuture<Void> fetchCommands(
+            StoredReplica replica, GapRepair repair, String missing) {
+        List<Member> members = new ArrayList<>(replica.founding().members());
+        members.addAll(repair.members());
+        return fetch(
+                        replica.group(),
+                        missing,
+                        members,
+                        (peers, progress) -> scrubber.fetchCommands(repair, peers, progress))
+                .orElseThrow(
+                        () ->
+                                node.storage()
+                                        .corrupt(
+                                                "group %d lacks %s, and has no other member; salvage its data, and remove it"
+                                                        .formatted(replica.group(), missing)));
+    }
+
+    private synchronized void finish(int log, GapRepair repair, CompletableFuture<Void> outcome) {
+        if (outcome.isDone()) {
+            return;
+        }
+        try {
+            node.catalog().closeGaps(log, logs.stored(log).orElseThrow(), repair.append());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        LOG.warn(
+                "node {} is repaired: the log of group {} is complete again",
+                node.self(),
+                CatalogLogs.groupOf(log));
+    }
+
+    /** Fails a repair. It writes nothing to its log once this returns. Blocks. */
+    synchronized void abort(CompletableFuture<Void> outcome, ConsensusException why) {
+        outcome.completeExceptionally(why);
+    }
+
+    private Optional<CompletableFuture<Void>> repairSnapshot(StoredReplica replica) {
         for (int log : new TreeSet<>(replica.enginesByLog().keySet()).descendingSet()) {
             SnapshotStore store =
                     node.storage()
@@ -140,33 +208,37 @@ public final class SharedRepair {
                                                         membership ->
                                                                 members.addAll(
                                                                         membership.members())));
-                return fetch(log, members);
+                return logs.format(log)
+                        .flatMap(
+                                format ->
+                                        fetch(
+                                                replica.group(),
+                                                "a snapshot, since its own is damaged",
+                                                members,
+                                                (peers, progress) ->
+                                                        scrubber.fetchSnapshot(
+                                                                log, peers, progress)));
             }
         }
         return Optional.empty();
     }
 
-    private Optional<CompletableFuture<Void>> fetch(int log, List<Member> members) {
-        node.peers().replaceMembers(List.of(), members);
-        // Ask all peers: the group may have gained members that the snapshot does not list.
-        List<NodeId> peers = node.peers().all().stream().map(PeerNode::id).toList();
-        if (members.stream().allMatch(member -> member.id().equals(node.self()))
-                || logs.format(log).isEmpty()) {
-            node.peers().replaceMembers(members, List.of());
+    /** Empty if the group has no other member. */
+    private Optional<CompletableFuture<Void>> fetch(
+            int group,
+            String missing,
+            List<Member> members,
+            BiFunction<List<NodeId>, Consumer<String>, CompletableFuture<Void>> search) {
+        if (members.stream().allMatch(member -> member.id().equals(node.self()))) {
             return Optional.empty();
         }
-        int group = CatalogLogs.groupOf(log);
-        LOG.warn(
-                "node {} asks its peers for a snapshot of group {}, since its own is damaged",
-                node.self(),
-                group);
+        node.peers().replaceMembers(List.of(), members);
+        Consumer<String> progress =
+                text -> LOG.warn("node {}, for group {}, {}", node.self(), group, text);
+        progress.accept("asks its peers for " + missing);
+        // Ask all peers: the group may have gained members that its files do not list.
         CompletableFuture<Void> fetched =
-                scrubber.fetchSnapshot(
-                        log,
-                        peers,
-                        progress ->
-                                LOG.warn(
-                                        "node {}, for group {}, {}", node.self(), group, progress));
+                search.apply(node.peers().all().stream().map(PeerNode::id).toList(), progress);
         fetched.whenComplete((done, failure) -> node.peers().replaceMembers(members, List.of()));
         return Optional.of(fetched);
     }

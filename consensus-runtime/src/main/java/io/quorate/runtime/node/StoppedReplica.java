@@ -31,10 +31,15 @@ public final class StoppedReplica implements Storage {
 
     private final Storage storage;
     private final StoredReplica replica;
+    private final CatalogContents catalog;
+    private final Path folder;
 
-    private StoppedReplica(Storage storage, StoredReplica replica) {
+    private StoppedReplica(
+            Storage storage, StoredReplica replica, CatalogContents catalog, Path folder) {
         this.storage = storage;
         this.replica = replica;
+        this.catalog = catalog;
+        this.folder = folder;
     }
 
     /** Opens the node's storage; empty if the node does not store the group. */
@@ -52,7 +57,7 @@ public final class StoppedReplica implements Storage {
             storage.close();
             return Optional.empty();
         }
-        return Optional.of(new StoppedReplica(storage, replica));
+        return Optional.of(new StoppedReplica(storage, replica, catalog, node.directory()));
     }
 
     /** As {@link #open}, for the storage in a folder; empty also if the folder has none. */
@@ -88,7 +93,10 @@ public final class StoppedReplica implements Storage {
 
     @Override
     public ReplicaLog openLog(int log, LogListener listener) {
-        return storage.openLog(stored(log), listener);
+        ReplicaLog opened = storage.openLog(stored(log), listener);
+        return catalog.gaps(log)
+                .<ReplicaLog>map(gaps -> new LogRemains(opened, gaps, folder.toString()))
+                .orElse(opened);
     }
 
     @Override

@@ -37,7 +37,9 @@ record NamedHoldings(Holdings storage, LogDirectory directory) implements Holdin
 
     @Override
     public Optional<Bytes> record(int log, long lsn) throws IOException {
-        return storage.record(stored(log), lsn);
+        return directory.gaps(log).map(gaps -> gaps.isIntact(lsn)).orElse(true)
+                ? storage.record(stored(log), lsn)
+                : Optional.empty();
     }
 
     @Override

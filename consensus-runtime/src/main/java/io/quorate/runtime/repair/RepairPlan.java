@@ -7,6 +7,7 @@ import io.quorate.api.LogFormat;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.storage.DamagedLogs;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.support.Checksums;
 import java.io.IOException;
@@ -31,7 +32,7 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
     /** The location of a fetched command in the scratch file. */
     private record Fetched(long offset, int size, int checksum) {}
 
-    private final DamagedStorage storage;
+    private final DamagedLogs storage;
     private final int name;
 
     /** The number under which this node's storage keeps the log. */
@@ -48,7 +49,7 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
     /**
      * @param needsSnapshot whether the state machine will be restored from this log's snapshot
      */
-    RepairPlan(DamagedStorage storage, int name, int log, LogFormat format, boolean needsSnapshot) {
+    RepairPlan(DamagedLogs storage, int name, int log, LogFormat format, boolean needsSnapshot) {
         this.storage = storage;
         this.name = name;
         this.log = log;
@@ -69,10 +70,6 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
     @Override
     public int log() {
         return name;
-    }
-
-    int storedLog() {
-        return log;
     }
 
     @Override

@@ -91,7 +91,7 @@ public final class Scrubber implements AutoCloseable {
     /** The engine, if the storage holds only one group; empty if many groups share it. */
     private final Optional<ConsensusEngine> onlyEngine;
 
-    /** The snapshots that are being fetched, and the callers that wait for them. */
+    /** The searches at peers, and the callers that wait for them. */
     private final Map<PeerSearch<?>, CompletableFuture<Void>> fetches = new LinkedHashMap<>();
 
     private final RepairLink link;
@@ -213,17 +213,22 @@ public final class Scrubber implements AutoCloseable {
      */
     public CompletableFuture<Void> fetchSnapshot(
             int log, List<NodeId> peers, Consumer<String> progress) {
+        return fetch(new DamagedSnapshot(log, holdings.snapshots(log)), peers, progress);
+    }
+
+    /** As {@link #fetchSnapshot}, for what a log with gaps lacks. */
+    public CompletableFuture<Void> fetchCommands(
+            GapRepair repair, List<NodeId> peers, Consumer<String> progress) {
+        return fetch(repair.plan(), peers, progress);
+    }
+
+    private CompletableFuture<Void> fetch(
+            Missing missing, List<NodeId> peers, Consumer<String> progress) {
         CompletableFuture<Void> fetched = new CompletableFuture<>();
         link.lanes()
                 .loop(
                         () -> {
-                            fetches.put(
-                                    new PeerSearch<>(
-                                            new DamagedSnapshot(log, holdings.snapshots(log)),
-                                            link,
-                                            peers,
-                                            progress),
-                                    fetched);
+                            fetches.put(new PeerSearch<>(missing, link, peers, progress), fetched);
                             advanceFetches(search -> {});
                         });
         return fetched;
@@ -244,7 +249,7 @@ public final class Scrubber implements AutoCloseable {
                                 if (search.plan().isComplete()) {
                                     fetched.complete(null);
                                 }
-                            } catch (IOException e) {
+                            } catch (IOException | ConsensusException e) {
                                 fetched.completeExceptionally(e);
                             }
                         });

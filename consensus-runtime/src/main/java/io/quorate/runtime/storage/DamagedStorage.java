@@ -18,7 +18,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** A storage that is opened for repair. No engine can use it. Used by one thread at a time. */
-public final class DamagedStorage implements Holdings, AutoCloseable {
+public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseable {
 
     private static final String SCRATCH = "repair" + AtomicFile.TEMPORARY_SUFFIX;
 
@@ -137,7 +137,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         return new ConsensusError.Corrupt(disk.description(), 0, why).asException();
     }
 
-    /** Creates the error which reports that this storage cannot be repaired. */
+    @Override
     public ConsensusException refusal(String why) {
         return refusal(disk, why);
     }
@@ -192,7 +192,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
                 : WalBatchReader.intactPayload(segment, record.item());
     }
 
-    /** Whether a record was intact when the storage was opened. */
+    @Override
     public boolean isIntact(int log, long lsn) {
         return survey.records(log).get((int) (lsn - firstLsn(log))).intactIn() != null;
     }
@@ -203,10 +203,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
                 log, group -> FileSnapshotStore.empty(disk, group, redundancy));
     }
 
-    /**
-     * The {@linkplain LogFormat#outline outlines} of all records of a log, including damaged
-     * records.
-     */
+    @Override
     public List<Bytes> outlines(int log) {
         List<Bytes> outlines =
                 survey.records(log).stream().map(LogSurvey.Surveyed::outline).toList();
@@ -216,7 +213,30 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         return outlines;
     }
 
-    /** A temporary file for commands fetched during the repair. */
+    /** The records of a log, with the outline in place of each damaged one. */
+    public Replacement remains(int log) {
+        return new Replacement() {
+            @Override
+            public int size() {
+                return survey.records(log).size();
+            }
+
+            @Override
+            public Bytes get(int index) throws IOException {
+                long lsn = firstLsn(log) + index;
+                Bytes left =
+                        isIntact(log, lsn)
+                                ? record(log, lsn).orElse(Bytes.EMPTY)
+                                : survey.records(log).get(index).outline();
+                if (left.isEmpty()) {
+                    throw refusal("record " + lsn + " of log " + log + " cannot be read");
+                }
+                return left;
+            }
+        };
+    }
+
+    @Override
     public DiskFile scratch() throws IOException {
         if (scratch == null) {
             scratch = disk.open(SCRATCH, true);

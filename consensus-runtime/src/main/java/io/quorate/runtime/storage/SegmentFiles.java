@@ -3,6 +3,7 @@ package io.quorate.runtime.storage;
 import io.quorate.api.support.Shortage;
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Queue;
@@ -288,7 +289,10 @@ final class SegmentFiles implements AutoCloseable {
         if (first <= inUse.firstKey()) {
             return;
         }
-        write(manifest.withReleased(first, released));
+        // The caller may have read these LSNs before a call of release.
+        SortedMap<Integer, Long> highest = new TreeMap<>(released);
+        highest.replaceAll((log, lsn) -> Math.max(lsn, manifest.released().getOrDefault(log, lsn)));
+        write(manifest.withReleased(first, highest));
         Iterator<Segment> dead = inUse.headMap(first).values().iterator();
         while (dead.hasNext()) {
             Segment segment = dead.next();
@@ -302,6 +306,16 @@ final class SegmentFiles implements AutoCloseable {
                 removeLater(segment.name());
             }
         }
+    }
+
+    /** Records that a log no longer needs its records below {@code lsn}, which must be durable. */
+    synchronized void release(int log, long lsn) throws IOException {
+        if (closed) {
+            throw new ClosedChannelException();
+        }
+        SortedMap<Integer, Long> released = new TreeMap<>(manifest.released());
+        released.merge(log, lsn, Math::max);
+        write(manifest.withReleased(manifest.firstSegment(), released));
     }
 
     /**

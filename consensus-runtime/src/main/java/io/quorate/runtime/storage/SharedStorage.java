@@ -185,6 +185,41 @@ public final class SharedStorage implements AutoCloseable {
         }
     }
 
+    /** Appends to a closed log that has had records, and waits as {@link #awaitDurable} does. */
+    public void appendDurably(int log, List<Bytes> records) {
+        wal.lane().append(wal.records(log).orElseThrow(), records);
+        awaitDurable(log);
+    }
+
+    /** Releases the records of a log below an LSN, so that not even a crash brings them back. */
+    public void releaseDurably(int log, long lsn) {
+        try {
+            wal.files().release(log, lsn);
+        } catch (IOException e) {
+            throw failed("the manifest cannot be written", e);
+        }
+        wal.records(log).orElseThrow().release(lsn);
+        wal.maintenance().reclaimSoon();
+    }
+
+    /** Opens the temporary file for the repair of a log. */
+    public DiskFile openScratch(int log) throws IOException {
+        return files.disk().open(scratchName(log), true);
+    }
+
+    public void removeScratch(int log) throws IOException {
+        files.disk().remove(scratchName(log));
+    }
+
+    private static String scratchName(int log) {
+        return "repair-" + log + AtomicFile.TEMPORARY_SUFFIX;
+    }
+
+    /** Creates the error for damage in this storage. */
+    public ConsensusException corrupt(String problem) {
+        return new ConsensusError.Corrupt(files.disk().description(), 0, problem).asException();
+    }
+
     /** Why the log has failed, if it has. */
     public Optional<ConsensusError> failure() {
         return Optional.ofNullable(wal.lane().failure());

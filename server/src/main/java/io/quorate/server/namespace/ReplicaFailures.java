@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Why replicas have stopped, and their repair. A damaged store is built again from the replica's
- * own snapshot and log, and a damaged snapshot is fetched from a peer. Only what neither mends is
- * {@linkplain #isBeyondRepair beyond repair}. Thread-safe; the calls for one group that block must
- * come one at a time.
+ * own snapshot and log, and a damaged snapshot or command is fetched from a peer. Only what neither
+ * mends is {@linkplain #isBeyondRepair beyond repair}. Thread-safe; the calls for one group that
+ * block must come one at a time.
  */
 final class ReplicaFailures {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFailures.class);
@@ -109,10 +109,21 @@ final class ReplicaFailures {
         if (denied.isPresent()) {
             return new Failure("permission is denied for " + denied.get(), false);
         }
+        if (node.hasGaps(namespace.getGroup())) {
+            return repairLog(namespace);
+        }
         return new NodeParts(config.forNamespace(folder.path(), namespace.getEngine()))
                         .isInStore(damage)
                 ? repairStore(folder, damage)
                 : repairSnapshot(namespace.getGroup(), damage);
+    }
+
+    private Failure repairLog(Namespace namespace) {
+        return new Failure(
+                "its records in %s are damaged, and it waits for another replica that has them. If there is none, save its data with 'quorate cluster salvage --namespace %s', or take a backup's; then delete the namespace, and create it from that file"
+                        .formatted(ReplicaFolder.logOf(config), namespace.getName()),
+                false,
+                node.repair(namespace.getGroup()).orElseGet(CompletableFuture::allOf));
     }
 
     private static Failure repairStore(ReplicaFolder folder, ConsensusError.Corrupt damage) {
@@ -127,7 +138,7 @@ final class ReplicaFailures {
     }
 
     private Failure repairSnapshot(int group, ConsensusError.Corrupt damage) {
-        return node.repairSnapshot(group)
+        return node.repair(group)
                 .map(
                         fetch ->
                                 new Failure(

@@ -37,7 +37,7 @@ final class NodeApplication implements SimServer.Instance {
     private final Map<Integer, GroupPlan> stored;
     private final NodeTransport transport;
     private final Map<Integer, ReplicaKeeper> keepers = new TreeMap<>();
-    private Set<Integer> removedAtStart = Set.of();
+
     private @Nullable GroupNode node;
     private boolean isEnding;
 
@@ -83,7 +83,7 @@ final class NodeApplication implements SimServer.Instance {
     }
 
     private void boot() {
-        removedAtStart = outdated();
+        Set<Integer> removedAtStart = outdated();
         NodeBoot boot = new NodeBoot(host, transport, removedAtStart);
         try {
             GroupNode started = boot.start();
@@ -113,18 +113,9 @@ final class NodeApplication implements SimServer.Instance {
             if (!(e.error() instanceof ConsensusError.Corrupt damage) || !host.isDamaged()) {
                 throw e;
             }
-            boot.repair(damage).whenComplete((source, failure) -> onRepaired(failure));
-        }
-    }
-
-    private void onRepaired(@Nullable Throwable failure) {
-        if (failure == null) {
+            boot.repair(damage);
             world.count("repairs");
             restart();
-        } else if (failure instanceof ConsensusException known) {
-            end(known.error());
-        } else if (!host.isDead()) {
-            host.fail("the repair of node " + host.id() + " threw " + failure);
         }
     }
 
@@ -136,11 +127,9 @@ final class NodeApplication implements SimServer.Instance {
         world.advance(host);
         GroupNode started = node;
         if (started == null) {
-            // No peer can repair a group that has ended since the repair began.
-            if (!removedAtStart.containsAll(outdated())) {
-                restart();
-            }
-        } else if (started.status().failure().isPresent()) {
+            return;
+        }
+        if (started.status().failure().isPresent()) {
             onFailure(started.status().failure().get());
         } else if (!host.haveFaultsStopped() && random.chance(STOP_CHANCE)) {
             guarded(started::close);

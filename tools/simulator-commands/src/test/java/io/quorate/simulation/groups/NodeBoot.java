@@ -12,7 +12,6 @@ import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
-import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.node.NodeEnvironment;
@@ -29,12 +28,9 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 /**
@@ -177,17 +173,10 @@ public final class NodeBoot {
         }
     }
 
-    CompletionStage<Optional<String>> repair(ConsensusError.Corrupt damage) {
+    void repair(ConsensusError.Corrupt damage) {
         try {
-            DamagedStorage storage = DamagedStorage.open(host.folder(), context, formats);
-            Transport gate =
-                    environment.gate(
-                            plan,
-                            HistoryStore.ofDamagedNode(host.id(), storage, host.opening()),
-                            transport());
-            gate.start();
-            return SharedRepair.ofLog(storage, plan, environment, gate)
-                    .start(damage, OptionalLong.of(0), host.nodes());
+            SharedRepair.confine(
+                    DamagedStorage.open(host.folder(), context, formats), damage, environment);
         } catch (IOException e) {
             throw new ConsensusError.StorageFailed(e.toString()).asException();
         }

@@ -98,7 +98,7 @@ final class ReplicaKeeper {
             client = new ReplicaClient(world, host, plan, group, state, transport, random);
         } catch (ConsensusException e) {
             awaited =
-                    node.repairSnapshot(plan.number)
+                    node.repair(plan.number)
                             .filter(repair -> host.isDamaged())
                             .orElseThrow(() -> e);
             world.count("repairs");
