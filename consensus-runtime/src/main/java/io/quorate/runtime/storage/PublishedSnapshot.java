@@ -22,6 +22,9 @@ final class PublishedSnapshot {
     private final Optional<CheckpointIndex> index;
     private final CheckpointFiles files;
 
+    /** The state of an export that has no file. */
+    private final Optional<UnwrittenExport.Source> unwritten;
+
     /** Never held over I/O, unlike this object's monitor, since the loop adds readers. */
     private final Object readersLock = new Object();
 
@@ -47,12 +50,23 @@ final class PublishedSnapshot {
             String name,
             SnapshotInfo info,
             Optional<CheckpointIndex> index) {
+        this(disk, files, name, info, index, Optional.empty());
+    }
+
+    PublishedSnapshot(
+            Disk disk,
+            CheckpointFiles files,
+            String name,
+            SnapshotInfo info,
+            Optional<CheckpointIndex> index,
+            Optional<UnwrittenExport.Source> unwritten) {
         this.disk = disk;
         this.name = name;
 
         this.info = info;
         this.index = index;
         this.files = files;
+        this.unwritten = unwritten;
         copies().forEach(copy -> files.retain(copy.number()));
     }
 
@@ -98,7 +112,13 @@ final class PublishedSnapshot {
     /** Opens the file for a reader, unless it is open. */
     synchronized DiskFile open() throws IOException {
         if (file == null) {
-            file = disk.open(name, false);
+            file =
+                    unwritten.isPresent()
+                            ? new UnwrittenExport(
+                                    unwritten.get(),
+                                    SnapshotFormat.stateOffset(info.header().size()),
+                                    info.size())
+                            : disk.open(name, false);
         }
         return file;
     }

@@ -4,17 +4,20 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a checkpoint as one byte stream into a temporary file, from which it is sent to peers. The
- * file is needed because a peer must be told the stream's size and checksum before the first byte.
- * A dedicated thread writes the file, and removes it once peers stop using it.
+ * Writes a checkpoint as one byte stream into a temporary file, from which it is sent to peers. A
+ * peer must be told the stream's size and checksum before the first byte, so without space for the
+ * file, the checkpoint is exported twice. A dedicated thread writes the file, and removes it once
+ * peers stop using it.
  */
 final class SnapshotExport {
 
@@ -22,6 +25,8 @@ final class SnapshotExport {
 
     /** How long the file is kept without use. A failed export is retried after the same time. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private final FileSnapshotStore store;
     private final Disk disk;
@@ -58,7 +63,7 @@ final class SnapshotExport {
 
     private void run() {
         try {
-            PublishedSnapshot written = write();
+            PublishedSnapshot written = export();
             touch();
             stream = written;
         } catch (IOException | RuntimeException e) {
@@ -70,6 +75,37 @@ final class SnapshotExport {
             LockSupport.parkNanos(usedNanos + IDLE_NANOS - System.nanoTime());
         }
         remove();
+    }
+
+    private PublishedSnapshot export() throws IOException {
+        try {
+            return write();
+        } catch (DiskFullException e) {
+            return measure();
+        }
+    }
+
+    private PublishedSnapshot measure() throws IOException {
+        SnapshotInfo info = checkpoint.info();
+        CRC32C crc = new CRC32C();
+        long size = 0;
+        byte[] chunk = new byte[CHUNK_BYTES];
+        try (InputStream in = store.open(info)) {
+            for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
+                if (cancelled) {
+                    throw new InterruptedIOException("the export is cancelled");
+                }
+                crc.update(chunk, 0, read);
+                size += read;
+            }
+        }
+        return new PublishedSnapshot(
+                disk,
+                store.checkpointFiles(),
+                name,
+                new SnapshotInfo(info.position(), info.header(), size, (int) crc.getValue()),
+                Optional.empty(),
+                Optional.of(() -> store.open(info)));
     }
 
     private PublishedSnapshot write() throws IOException {

@@ -12,6 +12,8 @@ import io.quorate.api.StateSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -327,6 +329,32 @@ class CheckpointTest {
                     .isFalse();
             draft.out().write(new byte[100]);
             assertThat(draft.publish().size()).isEqualTo(100);
+        }
+    }
+
+    @Test
+    void aFullDiskExportsWithoutAFile() throws IOException {
+        Disk disk = FileDisk.in(directory);
+        take(open(disk), 1, file("a"), file("b"));
+        InvocationHandler full =
+                (proxy, method, arguments) ->
+                        method.getName().equals("spareBytes") ? 0L : method.invoke(disk, arguments);
+        FileSnapshotStore store =
+                open(
+                        (Disk)
+                                Proxy.newProxyInstance(
+                                        Disk.class.getClassLoader(),
+                                        new Class<?>[] {Disk.class},
+                                        full));
+        int files = disk.list().size();
+
+        await(() -> store.transferable().isPresent());
+
+        assertThat(disk.list()).hasSize(files);
+        try (SnapshotStore.Held held = store.hold(store.transferable().orElseThrow())) {
+            assertThat(held.read(999, 2).toUtf8()).isEqualTo("ab");
+            assertThat(held.read(0, 3_000).toUtf8())
+                    .isEqualTo("a".repeat(1_000) + "b".repeat(1_000));
         }
     }
 }
