@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <i>privileged</i>: they serve other nodes and operators, who must not be locked out by clients.
  *
  * <p>On a node with further namespaces, each may hold only a multiple of the room that is still
- * free. So busy ones get equal parts, and a quiet one finds room.
+ * free. So busy ones get equal parts, and a quiet one finds room. The last connections are kept in
+ * equal shares for all namespaces, however many are busy.
  */
 public final class ConnectionLimit {
 
@@ -40,6 +42,9 @@ public final class ConnectionLimit {
     /** A namespace may hold this many times the connections that are still free. */
     private static final int SHARE_FACTOR = 4;
 
+    /** The connections divided by this number are kept for the namespaces that hold few. */
+    private static final int KEPT_DIVISOR = 8;
+
     private final int max;
 
     /** The limit of the node: this object, unless it is the view of a further namespace. */
@@ -49,6 +54,7 @@ public final class ConnectionLimit {
     private final List<Port> ports = new ArrayList<>();
     private final Set<Permit> privileged = new HashSet<>();
     private long refused;
+    private IntSupplier namespaceCount = namespaces::size;
 
     /** The admitted connections of the ports that belong to further namespaces. */
     private int ofNamespacePorts;
@@ -72,6 +78,11 @@ public final class ConnectionLimit {
         synchronized (node) {
             return node.namespaces.computeIfAbsent(name, absent -> new ConnectionLimit(node));
         }
+    }
+
+    /** Sets the source of the number of further namespaces. It must not block. Internal. */
+    public synchronized void shareAmong(IntSupplier count) {
+        namespaceCount = count;
     }
 
     /**
@@ -155,7 +166,18 @@ public final class ConnectionLimit {
         }
 
         private boolean hasRoom() {
-            return room() > 0 && (owner == null || owner.assigned < SHARE_FACTOR * room());
+            return room() > 0 && (owner == null || mayGrow(owner, room()));
+        }
+
+        private boolean mayGrow(ConnectionLimit view, long room) {
+            int further = namespaceCount.getAsInt();
+            // With default, and the namespace that is created next.
+            int sharers = further + 2;
+            int all = Math.min(max, portMax);
+            int kept = Math.min(all / 2, Math.max(all / KEPT_DIVISOR, sharers));
+            return further == 0
+                    || view.assigned < Math.max(1, kept / sharers)
+                    || (room > kept && view.assigned < SHARE_FACTOR * room);
         }
 
         private void count(int connections) {
@@ -239,8 +261,7 @@ public final class ConnectionLimit {
                     return true;
                 }
                 // The connection itself has taken some of the room.
-                if (!namespaces.isEmpty()
-                        && view.assigned >= SHARE_FACTOR * Math.max(1, port.room() + 1)) {
+                if (!port.mayGrow(view, port.room() + 1)) {
                     refused++;
                     return false;
                 }

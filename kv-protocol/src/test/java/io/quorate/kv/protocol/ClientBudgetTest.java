@@ -48,22 +48,35 @@ class ClientBudgetTest {
         ClientBudget shop = node.ofNamespace("shop");
         List<ConnectionLimit.Permit> ofDefault = leak(port, node);
         assertThat(ofDefault).hasSize(80);
-        assertThat(leak(port, shop)).hasSize(16);
+        assertThat(leak(port, shop)).hasSize(8);
         assertThat(leak(port, node.ofNamespace("jobs"))).isNotEmpty();
 
         ofDefault.forEach(ConnectionLimit.Permit::release);
-        assertThat(leak(port, node.ofNamespace("shop"))).hasSizeBetween(55, 64);
+        assertThat(leak(port, node.ofNamespace("shop"))).hasSize(70);
     }
 
     @Test
     void ownPortsCountForTheirNamespaceAndTakeNoReserve() {
-        for (int i = 0; i < 50; i++) {
+        for (int i = 0; i < 10; i++) {
             node.ofNamespace("idle-" + i).addPort();
         }
         ClientBudget shop = node.ofNamespace("shop");
         assertThat(leak(shop.addPort(), shop)).hasSizeBetween(70, 80);
         assertThat(leak(port, shop)).hasSizeLessThan(6);
-        assertThat(leak(port, node)).hasSizeGreaterThan(10);
+        assertThat(leak(port, node)).hasSizeGreaterThan(5);
+    }
+
+    @Test
+    void eachNamespaceKeepsItsShareBesideManyThatLeak() {
+        ClientBudget large = ClientBudget.of(FrontEndLimits.DEFAULT, 1_600);
+        large.connections().shareAmong(() -> 38);
+        ConnectionLimit.Port shared = large.addPort();
+        for (int i = 0; i < 38; i++) {
+            ClientBudget tenant = large.ofNamespace("tenant-" + i);
+            assertThat(leak(shared, tenant)).hasSizeGreaterThanOrEqualTo(5);
+            assertThat(leak(tenant.addPort(), tenant)).isEmpty();
+        }
+        assertThat(leak(shared, large)).hasSize(5);
     }
 
     @Test

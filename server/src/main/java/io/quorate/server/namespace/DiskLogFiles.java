@@ -4,6 +4,7 @@ import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.NodeLimits;
 import io.quorate.api.Providers;
+import io.quorate.api.ReplicaNode;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageProvider;
@@ -51,7 +52,8 @@ record DiskLogFiles(NodeConfig config, HistoryGate transport) implements LogFile
 
     private ReplicaRuntime.NodePlan plan() {
         Member self = NestedNode.voter(config.self());
-        NodeLimits usual = NodeLimits.DEFAULT;
+        // A thread for each replica that applies, since a command cannot be interrupted.
+        NodeLimits usual = NodeLimits.DEFAULT.withApplyThreads(ReplicaNode.GROUP_MAX);
         StorageProvider wal = Providers.storages().named("wal");
         return new ReplicaRuntime.NodePlan(
                 config.cluster(),

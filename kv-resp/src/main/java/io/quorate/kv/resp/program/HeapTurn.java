@@ -21,6 +21,15 @@ final class HeapTurn implements AutoCloseable {
     private static final Semaphore COMMANDS = new Semaphore(COMMANDS_AT_ONCE, true);
     private static final Semaphore READS = new Semaphore(1, true);
 
+    /**
+     * Any number of namespaces may apply at once, so the small commands that are not tiny are
+     * counted too.
+     */
+    static final int SMALL_AT_ONCE = 12;
+
+    private static final Semaphore SMALL_COMMANDS = new Semaphore(SMALL_AT_ONCE, true);
+    private static final long TINY_BYTES_MAX = 512 << 10;
+
     /** No ordinary query holds more than this. */
     private static final long SMALL_BYTES_MIN = 8 << 20;
 
@@ -30,6 +39,7 @@ final class HeapTurn implements AutoCloseable {
     private final Semaphore turns;
     private final int permits;
     private final long smallBytesMax;
+    private boolean isCounted;
     private boolean isTaken;
 
     private HeapTurn(Semaphore turns, int permits, @Nullable CallLimits limits) {
@@ -54,6 +64,13 @@ final class HeapTurn implements AutoCloseable {
 
     /** Returns once the run may hold this much heap. */
     void await(long bytes) {
+        if (bytes > TINY_BYTES_MAX
+                && !isCounted
+                && turns.equals(COMMANDS)
+                && smallBytesMax < Long.MAX_VALUE) {
+            SMALL_COMMANDS.acquireUninterruptibly();
+            isCounted = true;
+        }
         if (bytes > smallBytesMax && !isTaken) {
             turns.acquireUninterruptibly(permits);
             isTaken = true;
@@ -65,6 +82,10 @@ final class HeapTurn implements AutoCloseable {
         if (isTaken) {
             isTaken = false;
             turns.release(permits);
+        }
+        if (isCounted) {
+            isCounted = false;
+            SMALL_COMMANDS.release();
         }
     }
 }

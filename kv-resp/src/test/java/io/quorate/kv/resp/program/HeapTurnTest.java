@@ -93,4 +93,27 @@ class HeapTurnTest {
             assertThat(run(LARGE_SCRIPT).get(0).kind()).isEqualTo(UnitResult.Kind.RAN);
         }
     }
+
+    @Test
+    void smallCommandsAreCountedAndTinyOnesAreNot() throws Exception {
+        FutureTask<List<UnitResult>> next =
+                new FutureTask<>(() -> run("EVAL return#string.rep('x',2e6) 0"));
+        Thread thread = new Thread(next);
+        List<HeapTurn> turns =
+                Stream.generate(() -> HeapTurn.ofCommand(CallLimits.DEFAULT))
+                        .limit(HeapTurn.SMALL_AT_ONCE)
+                        .toList();
+        try {
+            turns.forEach(turn -> turn.await(1 << 20));
+            thread.start();
+            while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
+                Thread.onSpinWait();
+            }
+            assertThat(run("EVAL return(1) 0")).hasSize(1);
+            assertThat(next.isDone()).isFalse();
+        } finally {
+            turns.forEach(HeapTurn::close);
+        }
+        assertThat(next.get().get(0).kind()).isEqualTo(UnitResult.Kind.RAN);
+    }
 }
