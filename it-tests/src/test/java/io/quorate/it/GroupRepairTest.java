@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +64,50 @@ class GroupRepairTest {
         cluster.reopen(3);
 
         assertIntact();
+    }
+
+    @Test
+    void aDamagedGroupWithoutPeersStopsNoOther() throws IOException {
+        cluster.add(2, "raft", 3);
+        join(cluster.submit(3, 2, "precious command"));
+
+        for (String damaged : List.of("precious command", "later")) {
+            cluster.stop(3);
+            assertThat(FileDamage.overwrite(cluster.folder(3), damaged)).isPositive();
+            ReplicaNode node = cluster.start(3);
+            assertThatThrownBy(() -> node.open(2, new Journal()))
+                    .hasMessageContaining("group 2 lacks 1 of the commands");
+        }
+        IntStream.of(0, 1)
+                .forEach(group -> cluster.node(3).open(group, cluster.newJournal(3, group)));
+        cluster.node(3).remove(2);
+        cluster.stop(3);
+        cluster.reopen(3);
+        assertIntact();
+    }
+
+    @Test
+    void aPeerWithTheSameGapSuppliesNothing() throws Exception {
+        cluster.add(2, "paxos", 1, 2, 3);
+        join(cluster.submit(3, 2, "lost twice"));
+        for (int id = 1; id <= 3; id++) {
+            assertThat(cluster.commandsAt(id, 2)).hasSize(1);
+        }
+        IntStream.of(1, 2, 3).forEach(cluster::stop);
+        for (int id : List.of(2, 3)) {
+            assertThat(FileDamage.overwrite(cluster.folder(id), "lost twice")).isPositive();
+            cluster.start(id);
+        }
+        Journal journal = cluster.newJournal(3, 2);
+        CompletableFuture<?> opened =
+                CompletableFuture.runAsync(() -> cluster.node(3).open(2, journal));
+        IntStream.of(2, 3).forEach(id -> cluster.node(id).open(0, cluster.newJournal(id, 0)));
+        assertThat(join(cluster.submit(3, 0, "meanwhile"))).isEqualTo("3");
+        assertThat(opened).isNotDone();
+
+        cluster.reopen(1);
+        join(opened);
+        assertThat(cluster.commandsAt(3, 2)).containsExactly("lost twice");
     }
 
     @Test

@@ -15,7 +15,8 @@
  *   <li>Protecting the data: {@code history}, {@code disk}, {@code digest}, {@code repair}, {@code
  *       trial}, {@code backup}.
  *   <li>Namespaces: {@code catalog} lists them, {@code placement} changes them, {@code namespace}
- *       runs their replicas, and {@code route} and {@code tunnel} bring clients there.
+ *       runs their replicas, {@code paging} holds their histories, and {@code route} and {@code
+ *       tunnel} bring clients there.
  *   <li>For operators: {@code admin}, {@code status}, {@code writable}, {@code observe}, {@code
  *       overview}, {@code http}, {@code meter}, {@code top}, {@code log}.
  * </ul>

@@ -9,8 +9,9 @@ public final class NodeBudget {
     /** The most snapshots that are being taken at once, and the most that are being received. */
     static final int SNAPSHOTS_MAX = 4;
 
-    /** The most groups that are sending a snapshot at once. */
-    private static final int SENDERS_MAX = 8;
+    /** The most groups that are sending a snapshot at once. Each export takes heap. */
+    private static final int SENDERS_MAX =
+            (int) Math.max(2, Math.min(8, Runtime.getRuntime().maxMemory() / (96 << 20)));
 
     /** Shared by the replicas of this process that have no node with a budget. */
     private static final MemoryBudget PROCESS_REQUESTS =

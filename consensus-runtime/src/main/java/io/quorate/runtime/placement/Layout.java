@@ -22,6 +22,7 @@ final class Layout {
         final Set<Group> groups = new LinkedHashSet<>();
         long load;
         private long freeBytes;
+        private long heapBytes;
 
         private Node(Site site) {
             this.site = site;
@@ -39,7 +40,7 @@ final class Layout {
         boolean canTake(Group group) {
             return is(Site.State.OPEN)
                     && !groups.contains(group)
-                    && groups.size() < site.replicasMax()
+                    && heapBytes + group.given.heapBytes() <= site.heapBytes()
                     && (group.beganAt(this) || group.given.bytes() <= freeBytes);
         }
     }
@@ -107,6 +108,7 @@ final class Layout {
             nodes.add(node);
             node.groups.add(this);
             node.load += weight;
+            node.heapBytes += given.heapBytes();
         }
 
         /** All moves run at once, so the space of a replica that exists does not count as free. */
@@ -114,6 +116,7 @@ final class Layout {
             nodes.remove(node);
             node.groups.remove(this);
             node.load -= weight;
+            node.heapBytes -= given.heapBytes();
             node.freeBytes += beganAt(node) ? 0 : given.bytes();
         }
 

@@ -7,9 +7,9 @@ import io.quorate.api.NodeId;
  *
  * @param zone names the nodes that may fail together; it may be empty
  * @param freeBytes how much more data of groups it can take
- * @param replicasMax how many replicas it can have in all
+ * @param heapBytes how much heap all its replicas may take
  */
-public record Site(NodeId node, String zone, State state, long freeBytes, int replicasMax) {
+public record Site(NodeId node, String zone, State state, long freeBytes, long heapBytes) {
 
     /** Whether a node gets, keeps or loses replicas. */
     public enum State {

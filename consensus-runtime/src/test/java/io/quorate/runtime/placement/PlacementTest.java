@@ -33,7 +33,7 @@ class PlacementTest {
     }
 
     private static PlacedGroup group(int number, long bytes, List<NodeId> nodes) {
-        return new PlacedGroup(number, bytes, nodes, Set.of(), false);
+        return new PlacedGroup(number, bytes, 1, nodes, Set.of(), false);
     }
 
     /** Groups as they are placed while they are empty, with the sizes that they grow to. */
@@ -57,6 +57,7 @@ class PlacementTest {
                             return new PlacedGroup(
                                     each.group(),
                                     each.bytes(),
+                                    1,
                                     nodes,
                                     each.joining().stream()
                                             .filter(nodes::contains)
@@ -118,6 +119,7 @@ class PlacementTest {
                             return new PlacedGroup(
                                     number,
                                     1L << random.nextInt(32),
+                                    1,
                                     nodes.subList(0, 1 + 2 * random.nextInt(3)),
                                     random.nextInt(5) > 0 ? Set.of() : Set.of(nodes.get(0)),
                                     random.nextInt(10) == 0);
@@ -141,7 +143,7 @@ class PlacementTest {
                     assertThat(bytes(gained)).as(name).isLessThanOrEqualTo(site.freeBytes());
                     assertThat(at(site, after))
                             .as(name)
-                            .hasSizeLessThanOrEqualTo(site.replicasMax());
+                            .hasSizeLessThanOrEqualTo((int) site.heapBytes());
                 }
                 filled.add(
                         new Site(
@@ -149,7 +151,7 @@ class PlacementTest {
                                 site.zone(),
                                 site.state(),
                                 site.freeBytes() - bytes(gained),
-                                site.replicasMax()));
+                                site.heapBytes()));
             }
             before.forEach(old -> checkGroup(name, sites, old, after.get(old.group()).nodes()));
             assertThat(Placement.rebalance(filled, after)).as(name).isEmpty();
@@ -260,10 +262,24 @@ class PlacementTest {
     void aNodeThatIsDownLosesOnlyTheReplicasThatItWasJoining() {
         List<Site> sites = new ArrayList<>(open(3));
         sites.add(new Site(NodeId.of(4), "", Site.State.DOWN, 0, 0));
-        PlacedGroup moving = new PlacedGroup(1, MIB, ids(2, 3, 4), Set.of(NodeId.of(4)), false);
+        PlacedGroup moving = new PlacedGroup(1, MIB, 1, ids(2, 3, 4), Set.of(NodeId.of(4)), false);
         assertThat(Placement.rebalance(sites, List.of(group(0, MIB, ids(2, 3, 4)), moving)))
                 .isEqualTo(Map.of(1, ids(1, 2, 3)));
         assertThat(Placement.resize(sites, List.of(group(0, MIB, ids(2, 3, 4))), 0, 1))
                 .doesNotContain(NodeId.of(4));
+    }
+
+    @Test
+    void aGroupGoesOnlyWhereTheHeapOfAllFits() {
+        List<Site> sites =
+                List.of(
+                        new Site(NodeId.of(1), "", Site.State.OPEN, Long.MAX_VALUE, 9),
+                        new Site(NodeId.of(2), "", Site.State.OPEN, Long.MAX_VALUE, 10));
+        List<PlacedGroup> groups =
+                List.of(
+                        new PlacedGroup(1, 0, 6, ids(1, 2), Set.of(), false),
+                        new PlacedGroup(2, 0, 4, ids(), Set.of(), false));
+
+        assertThat(Placement.resize(sites, groups, 2, 2)).isEqualTo(ids(2));
     }
 }

@@ -114,7 +114,8 @@ final class Queries {
         if (incarnation == null
                 || numbering.isSuspended()
                 || seen > newest
-                || seen < Math.max(Math.max(oldest, incarnation), window.droppedThrough())) {
+                || seen < Math.max(Math.max(oldest, incarnation), window.droppedThrough())
+                || !window.isResidentAbove(seen)) {
             return Optional.empty();
         }
         return ChangeReader.readAll(window, incarnation, query, newest)

@@ -4,10 +4,12 @@ import io.quorate.api.Bytes;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 
 /**
- * Consecutive writes of the {@link Window}, stored in a few large arrays with a hash index of their
- * keys. If each write were a separate object, it would live just long enough for the garbage
+ * Consecutive writes of the {@link Window}, stored in two {@link Region}s with a hash index of
+ * their keys. If each write were a separate object, it would live just long enough for the garbage
  * collector to copy it several times.
  *
  * <p>One thread appends, and any thread reads without a lock: an appended write never changes, and
@@ -40,20 +42,27 @@ final class Segment {
 
     private static final long ODD_FACTOR = 0x9E37_79B9_7F4A_7C15L;
 
-    private final long[] versions;
-    private final long[] incarnations;
-    private final Write.Kind[] kinds;
+    private static final Write.Kind[] KINDS = Write.Kind.values();
 
-    /** The previous write of the same key in this segment, or {@link #NONE}. */
-    private final int[] previous;
+    // The fields of a row. PREVIOUS is the previous write of the same key in this segment, or NONE.
+    // IMAGE and END are offsets in the data, where a key begins at the END of the write before.
+    private static final int VERSION = 0;
+    private static final int INCARNATION = 8;
+    private static final int KIND = 16;
+    private static final int PREVIOUS = 20;
+    private static final int IMAGE = 24;
+    private static final int END = 28;
+    private static final int ROW_BYTES = 32;
 
-    /**
-     * For each write, the offsets in {@link #data} of its key and of its old or new value ({@link
-     * Write#image}). The last used element is the end of the data.
-     */
-    private final int[] offsets;
+    private final IntFunction<Region> memory;
+    private final int writesMax;
+    private final int bytesMax;
 
-    private final byte[] data;
+    /** A row for each write. */
+    private final Region rows;
+
+    /** For each write, its key and its old or new value ({@link Write#image}). */
+    private final Region data;
 
     /**
      * A hash table with linear probing, which maps each key to its newest write; 0 marks a free
@@ -64,19 +73,22 @@ final class Segment {
     private final AtomicInteger size = new AtomicInteger();
     private final KeyOrder order = new KeyOrder(this);
 
-    private Segment(int writes, int bytes) {
-        versions = new long[writes];
-        incarnations = new long[writes];
-        kinds = new Write.Kind[writes];
-        previous = new int[writes];
-        offsets = new int[2 * writes + 1];
-        data = new byte[bytes];
+    // Copies from the rows, so that finding a segment reads no region.
+    private long firstVersion;
+    private final AtomicLong lastVersion = new AtomicLong();
+
+    private Segment(int writes, int bytes, IntFunction<Region> memory) {
+        this.memory = memory;
+        writesMax = writes;
+        bytesMax = bytes;
+        rows = memory.apply(writes * ROW_BYTES);
+        data = memory.apply(bytes);
         slots = new AtomicIntegerArray(Integer.highestOneBit(4 * writes - 1));
     }
 
     /** A small segment, with capacity for a write of this size. */
-    static Segment first(int bytes) {
-        return new Segment(WRITES_MIN, Math.max(bytes, BYTES_MIN));
+    static Segment first(int bytes, IntFunction<Region> memory) {
+        return new Segment(WRITES_MIN, Math.max(bytes, BYTES_MIN), memory);
     }
 
     /**
@@ -85,8 +97,9 @@ final class Segment {
      */
     Segment next(int bytes) {
         int writes = Math.min(WRITES_MAX, Math.max(WRITES_MIN, 4 * size()));
-        long average = 1 + ((long) offsets[2 * size()] + bytes) / (size() + 1);
-        return new Segment(writes, (int) Math.max(bytes, Math.min(BYTES_MAX, writes * average)));
+        long average = 1 + ((long) begin(size()) + bytes) / (size() + 1);
+        return new Segment(
+                writes, (int) Math.max(bytes, Math.min(BYTES_MAX, writes * average)), memory);
     }
 
     static int hash(long incarnation, Bytes key) {
@@ -99,43 +112,53 @@ final class Segment {
     }
 
     boolean hasCapacityFor(int bytes) {
-        return size() < versions.length && bytes <= data.length - offsets[2 * size()];
+        return size() < writesMax && bytes <= bytesMax - begin(size());
     }
 
     /** Appends a write whose version is not below the last one. */
     void add(long version, long incarnation, Bytes key, Write.Kind kind, Bytes image) {
         int index = size();
-        int begin = offsets[2 * index];
+        int begin = begin(index);
         Invariant.check(
                 hasCapacityFor(key.size() + image.size()),
                 "a segment with %d writes is full",
                 index);
         Invariant.check(
-                index == 0 || versions[index - 1] <= version,
+                index == 0 || lastVersion() <= version,
                 "a write of version %d follows a newer one",
                 version);
         Invariant.check(
                 kind != Write.Kind.DEFERRED || !image.isEmpty(),
                 "a deferred write of version %d has no value",
                 version);
-        key.copyTo(data, begin);
-        image.copyTo(data, begin + key.size());
-        offsets[2 * index + 1] = begin + key.size();
-        offsets[2 * index + 2] = begin + key.size() + image.size();
-        versions[index] = version;
-        incarnations[index] = incarnation;
-        kinds[index] = kind;
+        data.put(begin, key);
+        data.put(begin + key.size(), image);
+        int row = index * ROW_BYTES;
+        rows.putLong(row + VERSION, version);
+        rows.putLong(row + INCARNATION, incarnation);
+        rows.putInt(row + KIND, kind.ordinal());
+        rows.putInt(row + IMAGE, begin + key.size());
+        rows.putInt(row + END, begin + key.size() + image.size());
+        if (index == 0) {
+            firstVersion = version;
+        }
+        publish(index, version, incarnation, key);
+    }
+
+    private void publish(int index, long version, long incarnation, Bytes key) {
         int hash = hash(incarnation, key);
         int at = hash & (slots.length() - 1);
-        previous[index] = newest(hash, incarnation, key);
+        int previous = newest(hash, incarnation, key);
+        rows.putInt(index * ROW_BYTES + PREVIOUS, previous);
         Invariant.check(
-                previous[index] == NONE || versions[previous[index]] < version,
+                previous == NONE || version(previous) < version,
                 "version %d writes a key twice",
                 version);
-        while (indexIn(slots.get(at)) != previous[index]) {
+        while (indexIn(slots.get(at)) != previous) {
             at = (at + 1) & (slots.length() - 1);
         }
         slots.setRelease(at, (hash & ~INDEX_MASK) | (index + 1));
+        lastVersion.setRelease(version);
         size.setRelease(index + 1);
     }
 
@@ -163,17 +186,17 @@ final class Segment {
      * by bytes.
      */
     int compare(int index, long incarnation, Bytes key) {
-        int byFamily = Long.compare(incarnations[index], incarnation);
+        int byFamily = Long.compare(incarnation(index), incarnation);
         return byFamily != 0 ? byFamily : key(index).compareTo(key);
     }
 
     /** The index of the first write above a version; {@link #size} if there is none. */
     int firstAbove(long version) {
         int low = 0;
-        int high = size();
+        int high = firstVersion > version ? 0 : size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (versions[middle] > version) {
+            if (version(middle) > version) {
                 high = middle;
             } else {
                 low = middle + 1;
@@ -196,34 +219,48 @@ final class Segment {
 
     /** The version of the last write. A published segment is never empty. */
     long lastVersion() {
-        return versions[size() - 1];
+        return lastVersion.get();
     }
 
     long version(int index) {
-        return versions[index];
+        return index == 0 ? firstVersion : rows.getLong(index * ROW_BYTES + VERSION);
     }
 
     long incarnation(int index) {
-        return incarnations[index];
+        return rows.getLong(index * ROW_BYTES + INCARNATION);
     }
 
     Write.Kind kind(int index) {
-        return kinds[index];
+        return KINDS[rows.getInt(index * ROW_BYTES + KIND)];
     }
 
     int previous(int index) {
-        return previous[index];
+        return rows.getInt(index * ROW_BYTES + PREVIOUS);
     }
 
     Bytes key(int index) {
-        return part(2 * index);
+        return part(begin(index), rows.getInt(index * ROW_BYTES + IMAGE));
     }
 
     Bytes image(int index) {
-        return part(2 * index + 1);
+        return part(rows.getInt(index * ROW_BYTES + IMAGE), begin(index + 1));
     }
 
-    private Bytes part(int number) {
-        return Bytes.wrap(data, offsets[number], offsets[number + 1] - offsets[number]);
+    private int begin(int index) {
+        return index == 0 ? 0 : rows.getInt((index - 1) * ROW_BYTES + END);
+    }
+
+    private Bytes part(int begin, int end) {
+        return data.get(begin, end - begin);
+    }
+
+    boolean isResident() {
+        return rows.isResident() && data.isResident();
+    }
+
+    /** See {@link Region#release}. */
+    void release() {
+        rows.release();
+        data.release();
     }
 }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 
 /**
  * The write side of a {@link VersionedStore}: executes commands, stores their changes, and keeps
@@ -70,10 +71,10 @@ final class StateWriter {
     private boolean hasStateFamily;
 
     /** Loads the state of a store. */
-    StateWriter(KvStore store, KeptWindow window, Programs available) {
+    StateWriter(KvStore store, KeptWindow window, Programs available, IntFunction<Region> memory) {
         this.store = store;
         this.size = new ExactSize(store);
-        this.history = new VersionHistory(window, families, store);
+        this.history = new VersionHistory(window, families, store, memory);
         this.queries = new Queries(store, history, families);
         Tables tables = new Tables();
         this.transactions = new Transactions(history, tables, families);

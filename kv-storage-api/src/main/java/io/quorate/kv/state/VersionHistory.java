@@ -7,6 +7,7 @@ import io.quorate.kv.KvView;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 
 /**
@@ -27,6 +28,7 @@ final class VersionHistory {
     private final Families families;
     private final HistoryWriter writer;
     private final boolean mayDefer;
+    private final IntFunction<Region> memory;
     private final WrittenRanges ranges = new WrittenRanges();
 
     /** Versions at or below {@link #oldest} whose history is still stored, in order. */
@@ -41,7 +43,9 @@ final class VersionHistory {
     /** The value of {@link #oldest} when the last batch ended. */
     private long oldestStored;
 
-    VersionHistory(KeptWindow bounds, Families families, KvStore store) {
+    VersionHistory(
+            KeptWindow bounds, Families families, KvStore store, IntFunction<Region> memory) {
+        this.memory = memory;
         this.bounds = bounds;
         this.families = families;
         this.writer = new HistoryWriter(store.packsHistory());
@@ -138,12 +142,20 @@ final class VersionHistory {
         expired.clear();
         ranges.clear();
         writer.reset(meta);
-        window = StateRecords.exist(view) ? loadVersions(view, meta) : Window.above(oldest);
+        replace(StateRecords.exist(view) ? loadVersions(view, meta) : Window.above(oldest, memory));
+    }
+
+    private void replace(Window next) {
+        Window before = window;
+        if (next != before) {
+            window = next;
+            before.releaseFor(next);
+        }
     }
 
     /** Decodes each stored version once, and returns the window of the readable ones. */
     private Window loadVersions(KvView view, PackedMeta meta) {
-        Window loaded = Window.above(oldest);
+        Window loaded = Window.above(oldest, memory);
         HistoryCursor stored = new HistoryCursor(view, meta.deletedThrough());
         while (stored.next()) {
             long version = stored.version();
@@ -334,6 +346,6 @@ final class VersionHistory {
      * then find them in the store.
      */
     void stored() {
-        window = window.dropThrough(oldest);
+        replace(window.dropThrough(oldest));
     }
 }

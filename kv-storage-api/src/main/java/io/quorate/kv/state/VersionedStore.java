@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -93,8 +94,14 @@ public final class VersionedStore {
 
     /** Opens the state with custom limits for its history, and with the given programs. */
     public VersionedStore(KvStore store, KeptWindow window, Programs available) {
+        this(store, window, available, HeapRegion::new);
+    }
+
+    /** Keeps the history in regions that {@code memory} creates, given their size. Internal. */
+    public VersionedStore(
+            KvStore store, KeptWindow window, Programs available, IntFunction<Region> memory) {
         this.store = store;
-        this.writer = new StateWriter(store, window, available);
+        this.writer = new StateWriter(store, window, available, memory);
         this.queries = writer.queries();
         this.programs = writer.programs();
     }

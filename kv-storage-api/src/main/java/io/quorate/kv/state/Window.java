@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,21 +24,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class Window {
 
-    static final Window EMPTY = new Window(List.of(), 0);
+    static final Window EMPTY = above(0);
 
     /** The segments, the oldest first. */
     private final List<Segment> segments;
 
     private final long droppedThrough;
+    private final IntFunction<Region> memory;
 
-    private Window(List<Segment> segments, long droppedThrough) {
+    private Window(List<Segment> segments, long droppedThrough, IntFunction<Region> memory) {
+        this.memory = memory;
         this.segments = segments;
         this.droppedThrough = droppedThrough;
     }
 
     /** An empty window, for the writes above a version. */
     static Window above(long version) {
-        return new Window(List.of(), version);
+        return above(version, HeapRegion::new);
+    }
+
+    static Window above(long version, IntFunction<Region> memory) {
+        return new Window(List.of(), version, memory);
     }
 
     /** Builds the index of recent writes from the history that is stored in {@code view}. */
@@ -99,7 +106,7 @@ final class Window {
         Segment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
         Segment target =
                 last == null
-                        ? Segment.first(bytes)
+                        ? Segment.first(bytes, memory)
                         : last.hasCapacityFor(bytes) ? last : last.next(bytes);
         target.add(version, written.incarnation(), written.key(), kind, image);
         if (target == last) {
@@ -107,7 +114,7 @@ final class Window {
         }
         List<Segment> longer = new ArrayList<>(segments);
         longer.add(target);
-        return new Window(longer, droppedThrough);
+        return new Window(longer, droppedThrough, memory);
     }
 
     /**
@@ -130,7 +137,20 @@ final class Window {
                 ? this
                 : new Window(
                         new ArrayList<>(segments.subList(dropped, segments.size())),
-                        segments.get(dropped - 1).lastVersion());
+                        segments.get(dropped - 1).lastVersion(),
+                        memory);
+    }
+
+    /** Releases the segments that the window which takes this one's place does not have. */
+    void releaseFor(Window next) {
+        segments.stream()
+                .takeWhile(each -> !next.segments.contains(each))
+                .forEach(Segment::release);
+    }
+
+    /** Whether the writes above a version can be read without a disk. */
+    boolean isResidentAbove(long version) {
+        return segmentsAbove(version).stream().allMatch(Segment::isResident);
     }
 
     long droppedThrough() {

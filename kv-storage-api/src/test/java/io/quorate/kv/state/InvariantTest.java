@@ -39,7 +39,7 @@ class InvariantTest {
     private final KvStore store = MemoryStores.open();
     private final Families families = new Families();
     private final VersionHistory history =
-            new VersionHistory(new KeptWindow(2, 1_000), families, store);
+            new VersionHistory(new KeptWindow(2, 1_000), families, store, HeapRegion::new);
     private final Changes changes = new Changes(store, families, history);
 
     @BeforeEach
@@ -56,7 +56,7 @@ class InvariantTest {
 
     @Test
     void segment() {
-        Segment segment = Segment.first(0);
+        Segment segment = Segment.first(0, HeapRegion::new);
         segment.add(5, 0, KEY, Write.Kind.PACKED, IMAGE);
         assertViolates(
                 "is full",

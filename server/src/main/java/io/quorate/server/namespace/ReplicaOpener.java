@@ -19,6 +19,8 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Services;
 import io.quorate.server.node.NodeParts;
+import io.quorate.server.paging.PagePool;
+import io.quorate.server.paging.PagedMemory;
 import io.quorate.server.placement.NamespaceCalls;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.ReplicaHome;
@@ -31,6 +33,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 
 /** Opens the replicas of further namespaces, on the node's shared log, threads and ports. */
 @Singleton
@@ -42,16 +45,26 @@ final class ReplicaOpener {
     /** The most threads for the periodic tasks of all further namespaces. */
     private static final int ROUNDS_AT_ONCE = 8;
 
+    private static final int DIGESTS_AT_ONCE = 2;
+
     private final KvReplica ofDefault;
     private final Catalog catalog;
     private final ReplicaPorts ports;
+    private final PagePool pages;
     private final Executor rounds;
+    private final Semaphore digests = new Semaphore(DIGESTS_AT_ONCE, true);
 
-    ReplicaOpener(KvReplica ofDefault, Catalog catalog, ReplicaPorts ports) {
+    ReplicaOpener(KvReplica ofDefault, Catalog catalog, ReplicaPorts ports, PagePool pages) {
         this.ofDefault = ofDefault;
         this.catalog = catalog;
         this.ports = ports;
+        this.pages = pages;
         this.rounds = new LimitedExecutor(scheduler()::blocking, ROUNDS_AT_ONCE);
+        ofDefault
+                .home()
+                .budget()
+                .connections()
+                .shareAmong(() -> catalog.known().getNamespacesCount());
     }
 
     NodeConfig config() {
@@ -116,7 +129,7 @@ final class ReplicaOpener {
                 new ReplicaHome.Threads(
                         scheduler,
                         first.threads().readers().ofNamespace(),
-                        services.add(new DigestThread())),
+                        services.add(new DigestThread(digests))),
                 first.budget().ofNamespace(namespace.getName()),
                 new UserScope.Further(namespace.getName(), ofDefault.users()));
     }
@@ -133,7 +146,8 @@ final class ReplicaOpener {
                         new KeptWindow(
                                 entry.created().getHistoryVersions(),
                                 entry.created().getHistoryBytes()),
-                        ofDefault.versions().programs().available());
+                        ofDefault.versions().programs().available(),
+                        home.services().addResource(new PagedMemory(pages))::allocate);
         return new StoredState(home, store, versions, backups().forNamespace(entry::get, versions));
     }
 

@@ -22,9 +22,6 @@ import java.util.stream.Collectors;
 /** The catalog and the nodes' reports, in the terms of {@link Placement}. */
 final class Sites {
 
-    /** The heap of an idle replica. Replicas may take half of a node's heap. */
-    private static final long REPLICA_HEAP_BYTES = 2 << 20;
-
     /** A replica's data is on the disk twice: in its store, and in a snapshot. */
     private static final int COPIES = 2;
 
@@ -57,6 +54,7 @@ final class Sites {
         return new PlacedGroup(
                 namespace.getGroup(),
                 bytes(namespace, nodes),
+                ReplicaHeap.of(namespace),
                 ids(namespace.getNodesList()),
                 Set.copyOf(ids(namespace.getJoiningList())),
                 !namespace.getReady());
@@ -76,7 +74,7 @@ final class Sites {
                 room.getZone(),
                 isDrained ? Site.State.DRAINED : state(node),
                 free,
-                Math.toIntExact(room.getHeapBytes() / 2 / REPLICA_HEAP_BYTES));
+                ReplicaHeap.limitOf(room.getHeapBytes()));
     }
 
     private static Site.State state(NamespaceNode node) {
@@ -89,7 +87,14 @@ final class Sites {
     /** The nodes for a new namespace; refuses if there are too few. */
     List<Integer> place(Namespace namespace, long bytes, int replicas) {
         List<PlacedGroup> all = new ArrayList<>(groups);
-        all.add(new PlacedGroup(namespace.getGroup(), bytes, List.of(), Set.of(), false));
+        all.add(
+                new PlacedGroup(
+                        namespace.getGroup(),
+                        bytes,
+                        ReplicaHeap.of(namespace),
+                        List.of(),
+                        Set.of(),
+                        false));
         return resize(all, namespace, replicas);
     }
 
@@ -124,7 +129,7 @@ final class Sites {
         String reasons =
                 sites.stream()
                         .filter(site -> !found.contains(site.node().value()))
-                        .map(site -> "node " + site.node() + " " + whyNot(site))
+                        .map(site -> "node " + site.node() + " " + whyNot(site, namespace))
                         .collect(Collectors.joining(", "));
         return "namespace %s needs %d nodes, and %s; add a node, or give it fewer replicas"
                 .formatted(
@@ -133,15 +138,22 @@ final class Sites {
                         reasons.isEmpty() ? "the cluster has " + sites.size() : reasons);
     }
 
-    private String whyNot(Site site) {
+    private String whyNot(Site site, Namespace namespace) {
         return switch (site.state()) {
             case DRAINED -> "is drained";
             case DOWN -> "is down";
             case FULL -> "has a full disk";
             case OPEN ->
-                    groups.stream().filter(group -> group.nodes().contains(site.node())).count()
-                                    >= site.replicasMax()
-                            ? "has heap for only " + site.replicasMax() + " replicas"
+                    groups.stream()
+                                                    .filter(
+                                                            group ->
+                                                                    group.nodes()
+                                                                            .contains(site.node()))
+                                                    .mapToLong(PlacedGroup::heapBytes)
+                                                    .sum()
+                                            + ReplicaHeap.of(namespace)
+                                    > site.heapBytes()
+                            ? "has no heap left for a replica with this history"
                             : "has too little room";
         };
     }

@@ -16,8 +16,8 @@ class SegmentRaceTest {
     @RaceTest({
         @Planted(
                 in = Segment.class,
-                right = "key.copyTo(data, begin);",
-                wrong = "size.setRelease(index + 1); key.copyTo(data, begin);"),
+                right = "data.put(begin, key);",
+                wrong = "size.setRelease(index + 1); data.put(begin, key);"),
         @Planted(
                 in = KeyOrder.class,
                 right = "synchronized int[] current()",
@@ -27,7 +27,7 @@ class SegmentRaceTest {
         explore(
                 100,
                 () -> {
-                    Segment segment = Segment.first(0);
+                    Segment segment = Segment.first(0, HeapRegion::new);
                     segment.add(1, 0, B, Write.Kind.DEFERRED, B);
                     concurrently(
                             () -> {
