@@ -2,15 +2,28 @@ package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.cli.Cli;
+import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
+import io.quorate.runtime.group.ContactWatch;
+import io.quorate.server.node.NodeRebuild;
+import io.quorate.server.node.NodeRejoin;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.peer.CurrentMembers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -194,6 +207,77 @@ class ClusterCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aRebuildAndARejoinFindMembersThatAreNotInTheConfig(String engine) throws Exception {
+        try (GrowingCluster cluster =
+                GrowingCluster.start(
+                        directory,
+                        engine,
+                        "consensus.storage=wal",
+                        "storage.wal.segment_bytes=1MiB")) {
+            cluster.start(4);
+            try (KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(cluster.endpoint(1))))) {
+                admin.add(
+                        new Member(
+                                NodeId.of(4),
+                                cluster.address(4),
+                                cluster.endpoint(4),
+                                Member.Role.LEARNER),
+                        OptionalLong.empty());
+                TestNodes.await(() -> cluster.cluster("digest").exit() == 0);
+                admin.promote(NodeId.of(4), OptionalLong.empty());
+                admin.transferLeadership(Optional.of(NodeId.of(4)));
+                admin.remove(NodeId.of(2), OptionalLong.empty(), true);
+                admin.remove(NodeId.of(3), OptionalLong.empty(), true);
+                admin.demote(NodeId.of(1), OptionalLong.empty(), true);
+            }
+            cluster.stop(1);
+            assertThat(CurrentMembers.ask(cluster.config(1)).endpoints())
+                    .extracting(CurrentMembers.Endpoint::node)
+                    .containsExactly(4);
+
+            cluster.stop(2);
+            cluster.stop(3);
+            assertThat(NodeRebuild.prepare(cluster.config(1))).isPositive();
+            assertThat(new NodeRejoin(cluster.config(1)).join()).isTrue();
+        }
+    }
+
+    @Test
+    void digestsAreComparedWhileClientsWrite() throws IOException {
+        AtomicBoolean isOver = new AtomicBoolean();
+        try (GrowingCluster cluster = GrowingCluster.start(directory, "raft");
+                KvClient client =
+                        KvClient.create(TestNodes.patient(List.of(cluster.endpoint(1))))) {
+            for (int writer = 0; writer < 16; writer++) {
+                writeUntil(isOver, client);
+            }
+            TestNodes.await(() -> cluster.node(1).engineStatus().orElseThrow().applied() > 500);
+            TestNodes.await(
+                    () -> {
+                        long ahead = cluster.node(1).engineStatus().orElseThrow().applied() + 300;
+                        StatusReply reply =
+                                client.status(
+                                                StatusRequest.newBuilder()
+                                                        .setDigest(true)
+                                                        .setDigestPosition(ahead)
+                                                        .build())
+                                        .join();
+                        return reply.getDigestOfSnapshot() && reply.getDigestPosition() == ahead;
+                    });
+            assertThat(cluster.cluster("digest").out()).contains("all nodes have the same state");
+            isOver.set(true);
+        }
+    }
+
+    private static void writeUntil(AtomicBoolean isOver, KvClient client) {
+        if (!isOver.get()) {
+            client.put("default", Bytes.utf8("key"), Bytes.utf8("value"))
+                    .thenRunAsync(() -> writeUntil(isOver, client));
+        }
+    }
+
     @Test
     void invalidChangesAreRefusedAndChangeNothing() throws IOException {
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
@@ -234,7 +318,7 @@ class ClusterCommandTest {
             String needed = Integer.toString(down % 3 + 1);
             TestNodes.await(() -> cluster.silenceMillis(down) >= 0);
             cluster.stop(down);
-            TestNodes.await(() -> cluster.silenceMillis(down) > 2_000);
+            TestNodes.await(() -> ContactWatch.isSilent(cluster.silenceMillis(down)));
             for (String command : List.of("remove", "demote")) {
                 Cli refused = cluster.cluster(command, needed);
                 assertThat(refused.err()).contains("do not answer: [" + down + "]");

@@ -3,10 +3,13 @@ package io.quorate.server.kv;
 import io.quorate.admin.service.CallFailures;
 import io.quorate.admin.wire.CallFailure;
 import io.quorate.api.Member;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvException;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.Invariant;
+import io.quorate.kv.protocol.ErrorReason;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.Optional;
@@ -37,20 +40,19 @@ public final class Failures {
 
     /** The error to send to the client for a failed call. */
     public KvFailure of(Throwable failure) {
-        Throwable cause = unwrap(failure);
+        Throwable cause = FutureFailure.of(failure);
         return cause instanceof KvFailure mapped ? mapped : KvFailure.answer(detail(cause));
-    }
-
-    /** The failure of a stage, without the exception in which a dependent stage wraps it. */
-    public static Throwable unwrap(Throwable failure) {
-        return CallFailures.unwrap(failure);
     }
 
     private ErrorDetail detail(Throwable cause) {
         if (cause instanceof KvException invalid) {
-            return detail(invalid.error().code(), invalid.error().message()).toBuilder()
-                    .setRecorded(invalid.isRecorded())
-                    .build();
+            ErrorDetail detail =
+                    detail(invalid.error().code(), invalid.error().message()).toBuilder()
+                            .setRecorded(invalid.isRecorded())
+                            .build();
+            return Invariant.hasCaused(invalid.error())
+                    ? ErrorReason.INVARIANT_VIOLATED.addTo(detail)
+                    : detail;
         }
         if (cause instanceof ProgramMissingException) {
             return detail(KvErrorCode.PROGRAM_MISSING, String.valueOf(cause.getMessage()));
@@ -60,7 +62,10 @@ public final class Failures {
                     .setOutcomeUnknown(true)
                     .build();
         }
-        return general.of(cause).detail();
+        ErrorDetail detail = general.of(cause).detail();
+        return cause.getCause() instanceof QuotaFullException
+                ? ErrorReason.QUOTA_FULL.addTo(detail)
+                : detail;
     }
 
     private static ErrorDetail detail(String code, String text) {
