@@ -3,10 +3,12 @@ package io.quorate.server.disk;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.quorate.api.ConsensusError;
 import io.quorate.kv.KvCommand;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.SpaceEffect;
 import io.quorate.kv.state.SpaceForecast;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.WriteScreen;
+import io.quorate.server.peer.Features;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -93,7 +95,18 @@ final class FullDiskScreen implements WriteScreen {
                         trials);
     }
 
+    /** The catalog's changes move data off a full disk, or delete it. Clients cannot make them. */
+    private static boolean changesCatalog(KvCommand command) {
+        return command.action() instanceof KvCommand.Run run
+                && LimitedCall.callIn(run)
+                        .filter(call -> call.program().name().equals(Features.CATALOG_PROGRAM))
+                        .isPresent();
+    }
+
     private void admit(KvCommand command, int bytes, DiskFullPolicy.Refusal now) {
+        if (changesCatalog(command)) {
+            return;
+        }
         SpaceForecast forecast = trial.apply(command);
         SpaceEffect effect = forecast.effect();
         if (effect == SpaceEffect.ADDS || !grow(forecast.grownBytes())) {

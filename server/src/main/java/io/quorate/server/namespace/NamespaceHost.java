@@ -86,10 +86,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
     private final RecurringTask recording;
     private final ScrubPace pace;
 
-    /**
-     * The thread that starts the nested node, which a repair may hold up for ever. Guarded by
-     * itself.
-     */
+    /** The thread that starts the nested node, which a repair may hold up. Guarded by itself. */
     private final Set<Thread> starting = new HashSet<>();
 
     private volatile @Nullable Running running;
@@ -160,6 +157,15 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             if (millisSince(startedNanos) > RESTART_MILLIS_MAX) {
                 restartMillis = RESTART_MILLIS;
             }
+            if (failure.get() instanceof ConsensusError.Corrupt
+                    && millisSince(startedNanos) > RESTART_MILLIS) {
+                // The start confines the damage, and the intact replicas should not wait for that.
+                return blocking(
+                        () -> {
+                            stopNode();
+                            return 0L;
+                        });
+            }
             return blocking(() -> restartAfter(failure.get().asException()));
         }
         now.node().setWitnesses(plan.nodes());
@@ -217,7 +223,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
                     if (!hasEnded.get()) {
                         report(
                                 SharedLog.problem(
-                                        "the log of its namespaces is still being opened or repaired; the node's log says what it waits for"));
+                                        "the log of its namespaces is still being opened or repaired"));
                     }
                 });
         try {

@@ -3,8 +3,13 @@ package io.quorate.server.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.ProgramId;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.SpaceEffect;
 import io.quorate.kv.state.SpaceForecast;
+import io.quorate.server.peer.Features;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,5 +106,18 @@ final class FullDiskScreenTest {
         screen.refuseWith(new DiskFullPolicy.Refusal("node 1 has", false));
 
         assertThat(pass(SpaceEffect.FREES)).contains("not even for deletions");
+    }
+
+    @Test
+    void theCatalogChangesEvenAfterAFlood() {
+        flood();
+        assertThat(pass(SpaceEffect.ADDS, callOf(Features.CATALOG_PROGRAM))).isEqualTo(PROPOSED);
+        assertThat(pass(SpaceEffect.ADDS, callOf("other"))).contains("disk full");
+    }
+
+    private static KvCommand.Run callOf(String program) {
+        return LimitedCall.of(
+                new KvCommand.Run(
+                        new ProgramId(program, 1), List.of(), KvLimits.DEFAULT, List.of()));
     }
 }

@@ -23,6 +23,7 @@ import io.quorate.server.group.Consensus;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.lifecycle.Services;
+import io.quorate.server.paging.PagePool;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.PeerExchange;
 import io.quorate.server.peer.v1.NodeInfo;
@@ -131,7 +132,8 @@ public final class SimulatedNode {
                         new SharedLog(config, log, catalog, saved),
                         engine,
                         new OpenNamespaces(),
-                        reports);
+                        reports,
+                        new PagePool(Path.of("unused"), Long.MAX_VALUE));
         namespaces.observe(observer);
         if (hosts) {
             services.add(namespaces);
