@@ -113,7 +113,9 @@ restore:
   at: ""
   # A Secret with the secret key of the backups in backup.key.
   keySecret: ""
-  # In place of the three above: each pod waits until you send it a backup file.
+  # The namespaces to leave without data, such as those whose backups are damaged.
+  without: []
+  # In place of the four above: each pod waits until you send it a backup file.
   upload: false
 
 monitoring:

@@ -72,6 +72,21 @@ check_restarts() {
         fail "the pods cannot restart safely now. Mend that first, or accept an outage with --no-hooks."
 }
 
+# If this fails, or Kubernetes ends the Job, the nodes that stay may have replicas again.
+# shellcheck disable=SC2086 # several numbers
+remove_leaving() {
+    trap '"$quorate" cluster drain --undo --yes --no-wait $leaving' EXIT
+    trap 'kill $! 2>/dev/null || true; exit 143' TERM
+    # A shell handles no signal while a command runs in the foreground.
+    "$quorate" cluster drain --yes $leaving &
+    wait $!
+    for node in $leaving; do
+        "$quorate" cluster remove "$node"
+        leaving=${leaving#"$node "}
+    done
+    trap - EXIT TERM
+}
+
 # Before an upgrade or a rollback: removes the nodes whose pods it will delete.
 check() {
     [ -e /etc/quorate/cluster ] || return 0
@@ -98,11 +113,7 @@ check() {
     done
     check_restarts
     [ -n "$leaving" ] || return 0
-    # shellcheck disable=SC2086 # several numbers
-    "$quorate" cluster drain --yes $leaving
-    for node in $leaving; do
-        "$quorate" cluster remove "$node"
-    done
+    remove_leaving
 }
 
 give_roles() {

@@ -57,6 +57,7 @@
           "s3_endpoint" .s3.endpoint
           "s3_region" .s3.region
           "s3_credentials" .s3.role
+          "s3_access_key_id_file" (.s3.secret | empty | ternary "" "/etc/quorate-s3/access-key-id")
           "s3_secret_key_file" (.s3.secret | empty | ternary "" "/etc/quorate-s3/secret-access-key")
           "s3_ca_file" (.s3.caSecret | empty | ternary "" "/etc/quorate-s3/ca.crt") -}}
     {{- range $key, $value := $backup -}}

@@ -70,11 +70,6 @@ env:
     valueFrom:
       fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}
   {{- end }}
-  {{- with .Values.backup.s3.secret }}
-  - name: QUORATE_BACKUP_S3_ACCESS_KEY_ID
-    valueFrom:
-      secretKeyRef: {name: {{ quote . }}, key: access-key-id}
-  {{- end }}
   {{- with .Values.env }}
   {{- toYaml . | nindent 2 }}
   {{- end }}

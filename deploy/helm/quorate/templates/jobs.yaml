@@ -24,6 +24,9 @@ metadata:
   name: {{ $name }}-join-{{ print .Release.Revision $join | sha256sum | trunc 8 }}
   namespace: {{ quote .Release.Namespace }}
   labels: {{- include "quorate.labels" . | nindent 4 }}
+  annotations:
+    # Argo CD renders each sync as revision 1, so it must create the Job again.
+    argocd.argoproj.io/sync-options: Force=true,Replace=true
 spec: {{- $join | nindent 2 }}
 ---
 # Created once the cluster runs, and kept by helm uninstall. While it names the cluster, nodes

@@ -12,7 +12,6 @@ spec:
   replicas: {{ int .Values.replicas }}
   # No node is ready before a majority runs.
   podManagementPolicy: Parallel
-  minReadySeconds: 5
   selector:
     matchLabels: {{- include "quorate.nodeLabels" . | nindent 6 }}
   template:
@@ -64,6 +63,9 @@ spec:
             - {{ print "--of=" .from | quote }}
             - {{ print "--at=" (kindIs "string" .at | ternary .at (int64 .at)) | quote }}
             - --identity=/etc/quorate-key/backup.key
+            {{- range .without }}
+            - {{ print "--without=" . | quote }}
+            {{- end }}
             {{- end }}
           {{- include "quorate.nodeContainer" $ | nindent 10 }}
             {{- if .from }}
@@ -97,6 +99,8 @@ spec:
             httpGet: {path: "/health/ready?writes=false", port: http, scheme: {{ $scheme }}}
             periodSeconds: 5
             timeoutSeconds: 5
+            # A pause between two restarts; Kubernetes may ignore minReadySeconds with Parallel.
+            successThreshold: 2
       volumes:
         {{- include "quorate.volumes" . | nindent 8 }}
         {{- with .Values.tls.secret }}
@@ -108,7 +112,7 @@ spec:
           projected:
             defaultMode: 0440
             sources:
-              {{- range $key, $secret := dict "secret-access-key" .Values.backup.s3.secret "ca.crt" .Values.backup.s3.caSecret }}
+              {{- range $key, $secret := dict "access-key-id" .Values.backup.s3.secret "secret-access-key" .Values.backup.s3.secret "ca.crt" .Values.backup.s3.caSecret }}
               {{- if $secret }}
               - secret:
                   name: {{ quote $secret }}
