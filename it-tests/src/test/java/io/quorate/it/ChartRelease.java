@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testing.ExternalProgram;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -16,35 +17,43 @@ record ChartRelease(String name, List<YamlNode> objects) {
     /**
      * @param values as for Helm's {@code --set}
      */
-    static ChartRelease render(String name, String values)
+    static ChartRelease render(String name, String values, Path... files)
             throws IOException, InterruptedException {
         Process helm =
-                template(name, values).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+                template(name, values, files)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start();
         String yaml = new String(helm.getInputStream().readAllBytes(), UTF_8);
         if (helm.waitFor() != 0) {
-            throw new AssertionError(refusal(name, values));
+            throw new AssertionError(refusal(name, values, files));
         }
         return new ChartRelease(name, YamlNode.documentsOf(yaml));
     }
 
     /** What Helm says about values that it must refuse. */
-    static String refusal(String name, String values) throws IOException, InterruptedException {
-        Process helm = template(name, values).redirectErrorStream(true).start();
+    static String refusal(String name, String values, Path... files)
+            throws IOException, InterruptedException {
+        Process helm = template(name, values, files).redirectErrorStream(true).start();
         String said = new String(helm.getInputStream().readAllBytes(), UTF_8);
         assertThat(helm.waitFor()).as(values).isNotZero();
         return said;
     }
 
-    private static ProcessBuilder template(String name, String values) {
+    private static ProcessBuilder template(String name, String values, Path... files) {
         String chart = Quorate.root().resolve("deploy/helm/quorate").toString();
-        return new ProcessBuilder(
-                ExternalProgram.HELM.require(),
-                "template",
-                name,
-                chart,
-                "--namespace=db",
-                "--kube-version=1.34.0",
-                "--set=" + values);
+        ProcessBuilder helm =
+                new ProcessBuilder(
+                        ExternalProgram.HELM.require(),
+                        "template",
+                        name,
+                        chart,
+                        "--namespace=db",
+                        "--kube-version=1.34.0",
+                        "--set=" + values);
+        for (Path file : files) {
+            helm.command().add("--values=" + file);
+        }
+        return helm;
     }
 
     /** The object of a kind whose name begins with the release's and the suffix. */

@@ -1,0 +1,271 @@
+package io.quorate.cli.cluster;
+
+import static io.quorate.cli.cluster.FolderCluster.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.archive.ArchiveId;
+import io.quorate.backup.archive.Heartbeat;
+import io.quorate.backup.archive.SnapshotSurvey;
+import io.quorate.backup.restore.Coverage;
+import io.quorate.backup.store.FolderStore;
+import io.quorate.cli.Cli;
+import io.quorate.cli.local.Folders;
+import io.quorate.server.node.TestNodes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster with the namespaces shop, solo and unused has lost all its disks. */
+@Tag("slow")
+class WholeClusterRestoreTest {
+    @TempDir static Path shared;
+    private static Instant beforeSolo = Instant.EPOCH;
+    private static Instant idle = Instant.EPOCH;
+    private static long positionBeforeLast;
+
+    @TempDir Path directory;
+
+    @BeforeAll
+    static void loseACluster() throws IOException {
+        String recipient =
+                succeeded(Cli.run("cluster", "backup", "keygen", shared + "/key")).out().strip();
+        try (FolderCluster old = new FolderCluster(shared.resolve("old"))) {
+            Files.writeString(
+                    old.folder().config(),
+                    "[backup]%nfolder = '%s/store'%nrecipients = '%s'%nlog_interval = '50ms'%n"
+                            .formatted(shared, recipient),
+                    StandardOpenOption.APPEND);
+            old.start(1, 2, 3);
+            ok(old, "kv put greeting hello");
+            ok(old, "namespace create shop --quota 77MiB --history-versions 2000");
+            ok(old, "namespace create solo --replicas 1");
+            ok(old, "namespace create unused --replicas 1");
+            ok(old, "user add alice --role write --namespace shop --save " + shared + "/alice");
+            ok(old, "kv put first 1 --namespace shop");
+            awaitBackups(2);
+            beforeSolo = Instant.now();
+            awaitBackups(2);
+            ok(old, "kv put only 1 --namespace solo");
+            awaitBackups(3);
+            positionBeforeLast =
+                    ((Number) ok(old, "kv put mistake 1 --json").json().get("version")).longValue()
+                            - 1;
+            ok(old, "kv put last 1 --namespace shop");
+            ok(old, "cluster switch-engine paxos --namespace shop");
+            idle = Instant.now().plusMillis(500);
+            TestNodes.await(() -> Instant.now().isAfter(idle));
+            awaitBackups(3);
+        }
+    }
+
+    /** Waits until so many archives reach the present. */
+    private static void awaitBackups(int count) {
+        long now = System.currentTimeMillis();
+        TestNodes.await(
+                () -> {
+                    try (FolderStore store = new FolderStore(shared.resolve("store"))) {
+                        List<ArchiveId> all = ArchiveId.allIn(store);
+                        for (ArchiveId id : all) {
+                            Archive archive = new Archive(store, id);
+                            Coverage coverage = Coverage.of(archive, SnapshotSurvey.of(archive));
+                            if (Heartbeat.lastOf(archive)
+                                    .filter(
+                                            last ->
+                                                    last.timeMillis() > now
+                                                            && coverage.has(last.position()))
+                                    .isEmpty()) {
+                                return false;
+                            }
+                        }
+                        return all.size() >= count;
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+    }
+
+    @BeforeEach
+    void copyTheStore() throws IOException {
+        try (Stream<Path> files = Files.walk(shared.resolve("store"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve(shared.relativize(file)));
+            }
+        }
+    }
+
+    private void removeFromStore(String pattern) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("store"))) {
+            files.filter(file -> file.toString().matches(pattern))
+                    .toList()
+                    .forEach(Folders::remove);
+        }
+    }
+
+    private static Cli ok(FolderCluster cluster, String line) {
+        return cluster.ok((line + " --timeout 60").split(" "));
+    }
+
+    private FolderCluster next(int nodes) throws IOException {
+        return new FolderCluster(directory.resolve("next"), "--nodes=" + nodes);
+    }
+
+    private Cli restore(FolderCluster cluster, String options) {
+        return Cli.run(
+                "cluster restore %s/store --identity %s/key --config %s %s"
+                        .formatted(directory, shared, cluster.folder().config(), options)
+                        .split(" "));
+    }
+
+    private static String keysOf(FolderCluster cluster, String namespace) {
+        TestNodes.await(
+                () ->
+                        "ready"
+                                .equals(
+                                        ok(cluster, "namespace describe --json " + namespace)
+                                                .json()
+                                                .get("state")));
+        return ok(cluster, "kv export --namespace " + namespace).out();
+    }
+
+    @Test
+    void nodesThatAreRestoredOneByOneServeAllAsItWas() throws IOException {
+        try (FolderCluster next = next(3)) {
+            for (int node = 1; node <= 3; node++) {
+                assertThat(succeeded(restore(next, "--node " + node + " --at " + idle)).err())
+                        .doesNotContain("warning");
+            }
+            next.start(1, 2, 3);
+
+            assertThat(keysOf(next, "shop")).contains("first", "last");
+            assertThat(keysOf(next, "solo")).contains("only");
+            assertThat(keysOf(next, "unused")).doesNotContain("only", "first");
+            assertThat(ok(next, "namespace describe shop --json").out())
+                    .contains(
+                            "\"engine\":\"paxos\"",
+                            "\"quotaBytes\":" + (77 << 20),
+                            "\"historyVersions\":2000",
+                            "\"nodes\":[1,2,3]");
+            ok(next, "kv get last --token-file " + shared + "/alice");
+
+            List<?> holders =
+                    (List<?>) ok(next, "namespace describe solo --json").json().get("nodes");
+            assertThat(holders).hasSize(1);
+            next.kill(((Number) holders.get(0)).intValue());
+            ok(next, "kv put greeting again");
+            assertThat(next.run("namespace", "delete", "solo", "--yes", "--timeout", "60").err())
+                    .contains("cannot confirm");
+        }
+    }
+
+    @Test
+    void aPositionOnFewerNodesSurvivesACrashAndARecovery() throws IOException {
+        try (FolderCluster next = next(1)) {
+            succeeded(restore(next, "--at latest"));
+            // The state after a crash just before the log is moved into place.
+            Path data = next.config(1).dataDirectory();
+            Files.move(data.resolve("consensus"), data.resolve(".restoring"));
+            succeeded(restore(next, "--at " + positionBeforeLast));
+            next.start(1);
+
+            assertThat(ok(next, "kv export").out()).contains("greeting").doesNotContain("mistake");
+            assertThat(keysOf(next, "shop")).contains("first").doesNotContain("last");
+            assertThat(keysOf(next, "solo")).contains("only");
+
+            ok(next, "kv put newer 1 --namespace shop");
+            next.kill(1);
+            Files.createDirectory(next.folder().path().resolve("log"));
+            next.ok("cluster", "recover", "--yes", "--timeout", "1");
+            next.found(1);
+            assertThat(keysOf(next, "shop")).contains("first", "newer");
+        }
+    }
+
+    @Test
+    void replicasInTheFolderAreNeverTakenForAnInterruptedRestore() throws IOException {
+        try (FolderCluster next = next(1)) {
+            Path data = next.config(1).dataDirectory();
+            Files.createDirectories(data.resolve(".restoring"));
+            Path replica = Files.createDirectories(data.resolve("namespaces/1"));
+            assertThat(restore(next, "--at latest").err()).contains("is not empty");
+            assertThat(replica).exists();
+        }
+    }
+
+    @Test
+    void aNamespaceIsEmptyBeforeItsFirstWrite() throws IOException {
+        try (FolderCluster next = next(1)) {
+            assertThat(succeeded(restore(next, "--at " + beforeSolo)).out())
+                    .containsPattern("solo reaches \\S+ \\(empty");
+        }
+    }
+
+    @Test
+    void aLostEndIsToldFromAnIdleTimeAndFromSilence() throws IOException {
+        removeFromStore(".*_shop_[^/]*/log");
+        try (FolderCluster next = next(1)) {
+            Cli restored = succeeded(restore(next, "--at " + idle));
+            assertThat(restored.err())
+                    .contains("namespace shop was written after")
+                    .doesNotContain("solo");
+            assertThat(restored.out())
+                    .containsPattern("shop reaches .* LACKS")
+                    .containsOnlyOnce("later writes");
+
+            next.wipe(1);
+            removeFromStore(".*/heartbeats");
+            restored = succeeded(restore(next, "--json --at " + idle));
+            assertThat(restored.out())
+                    .contains(
+                            "\"solo\",\"restored\":true,\"reach\":\"unknown\"",
+                            "\"unused\",\"restored\":false");
+            assertThat(restored.err()).contains("no sign of namespace unused");
+        }
+    }
+
+    @Test
+    void lostBackupsStopARestoreUntilTheOperatorChooses() throws IOException {
+        Path file = directory.resolve("shop.backup");
+        succeeded(
+                Cli.run(
+                        "cluster backup fetch %1$s/store %2$s --namespace shop --at latest --identity %1$s/key"
+                                .formatted(shared, file)
+                                .split(" ")));
+        removeFromStore(".*_(shop|solo)_[^/]*");
+        try (FolderCluster next = next(1)) {
+            Cli refused = restore(next, "--at latest");
+            assertThat(refused.exit()).isEqualTo(1);
+            assertThat(refused.err()).contains("the store lacks", "--without shop");
+            assertThat(restore(next, "--at latest --without shpo").err())
+                    .contains("no further namespace shpo");
+            assertThat(next.config(1).dataDirectory()).doesNotExist();
+
+            assertThat(
+                            succeeded(
+                                            restore(
+                                                    next,
+                                                    "--at latest --without solo --with shop="
+                                                            + file))
+                                    .err())
+                    .contains("lacks: solo.");
+            next.start(1);
+            assertThat(keysOf(next, "shop")).contains("last");
+            ok(next, "namespace delete solo --yes");
+            ok(
+                    next,
+                    "namespace create solo --from solo --at latest --backups %1$s/store --identity %1$s/key"
+                            .formatted(shared));
+            assertThat(keysOf(next, "solo")).contains("only");
+        }
+    }
+}
