@@ -23,7 +23,6 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFiles;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.log.Logging;
-import io.quorate.server.namespace.AloneRequest;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.NodeRebuild;
 import io.quorate.server.node.NodeRejoin;
@@ -67,12 +66,6 @@ final class ServeCommand extends BaseCommand {
             })
     private boolean rebuild;
 
-    @Option(
-            names = "--alone",
-            description =
-                    "Lets the node serve its further namespaces without an answer from a peer, for this run. Writes are lost if its files are an older copy, or a namespace was deleted meanwhile.")
-    private boolean alone;
-
     private boolean hasRejoined;
 
     @Override
@@ -81,11 +74,7 @@ final class ServeCommand extends BaseCommand {
                 OutOfMemoryExit onError = new OutOfMemoryExit(reason, err())) {
             onError.install();
             try {
-                NodeConfig config = nodeConfig();
-                if (alone) {
-                    new AloneRequest(config).make();
-                }
-                return serve(config, reason);
+                return serve(nodeConfig(), reason);
             } catch (RuntimeException e) {
                 reason.record(TypedName.in(CommandRunner.message(e)));
                 throw e;

@@ -78,9 +78,9 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
         NamespaceLog log = FurtherNamespaces.logOf(admin, node);
         boolean hasLostLog = !isLost && log.getLost();
         FurtherNamespaces namespaces = new FurtherNamespaces(endpoints(), err());
-        if (isLost || hasLostLog) {
-            requireConsent(admin, node);
-        }
+        List<String> depending =
+                isLost || hasLostLog ? FurtherNamespaces.dependingOn(admin, node) : List.of();
+        requireConsent(node, depending);
         if (hasLostLog) {
             admin.namespaces().replaceLog(node);
             namespaces.awaitRebuilt(node, timeout);
@@ -88,6 +88,9 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
         }
         if (isLost) {
             demoteAndRestart(admin, node, ifVersion, managed);
+            if (!depending.isEmpty()) {
+                admin.namespaces().replaceLog(node);
+            }
         } else if (votes || staysLearner) {
             if (!log.getProblem().isEmpty()) {
                 throw new IllegalStateException(
@@ -115,8 +118,7 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
         return result;
     }
 
-    private void requireConsent(KvAdmin admin, NodeId node) throws IOException {
-        List<String> names = FurtherNamespaces.dependingOn(admin, node);
+    private void requireConsent(NodeId node, List<String> names) throws IOException {
         if (!names.isEmpty() && !yes) {
             err().printf(
                             "Node %s has the only copy of these namespaces, or one that their majority needs: %s.%nReplacing it sets those files aside. If they can be put back, do that instead; 'quorate cluster salvage --namespace' saves what they hold.%n",

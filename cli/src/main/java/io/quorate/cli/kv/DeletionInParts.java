@@ -2,6 +2,7 @@ package io.quorate.cli.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvEntry;
@@ -64,7 +65,7 @@ record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
      * range before it is sent.
      */
     static boolean isTooLarge(Throwable failure) {
-        return CommandRunner.cause(failure) instanceof KvClientException refused
+        return FutureFailure.of(failure) instanceof KvClientException refused
                 && refused.code().equals(KvErrorCode.INVALID_OPERATION);
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.Cli;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.namespace.AloneRequest;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.placement.Overviews;
@@ -115,18 +114,32 @@ class LostFolderTest {
     }
 
     @Test
-    void aSoleReplicaServesWithoutAPeerOnlyOnAnOperatorsWord() throws IOException {
+    void aNodeThatHasJoinedAgainDoesNotGiveUpAnOnlyCopyUnasked() throws IOException {
+        nodes.stop(3);
+        Path volume = Files.move(folder(), directory.resolve("volume"));
+        Files.delete(third.dataDirectory().resolve("namespaces-log"));
+        Files.delete(third.dataDirectory().resolve("catalog"));
+        nodes.start(3);
+        awaitProblem("is missing");
+
+        nodes.stop(3);
+        Files.move(volume, folder());
+        nodes.start(3);
+
+        assertThat(done("kv get owner --namespace solo")).contains("alice");
+    }
+
+    @Test
+    void aSoleReplicaServesWithoutAPeerOnlyOnAnOperatorsWord() {
         List.of(1, 2, 3).forEach(nodes::stop);
         nodes.start(3);
-        awaitProblem("serve --alone");
+        awaitProblem("cluster.serve_alone");
         assertThat(namespaces.runs(3, "solo")).isFalse();
 
         nodes.stop(3);
-        new AloneRequest(third).make();
-        nodes.start(3);
+        nodes.start(3, "cluster.serve_alone=true");
 
         assertThat(run("kv get owner --namespace solo", 3).out()).contains("alice");
-        assertThat(third.dataDirectory().resolve("serve-alone")).doesNotExist();
     }
 
     @Test

@@ -124,6 +124,9 @@ final class MoveStep {
         if (replicas.holding(group) == Holding.ENDED) {
             return changed(plan.advance(wanted, Phase.DELETED));
         }
+        if (replicas.holding(group) != Holding.OPEN) {
+            throw new IllegalStateException("it has no replica that could confirm the deletion");
+        }
         if (replicas.status(group).filter(EngineStatus::leading).isEmpty()) {
             return unchanged();
         }

@@ -76,12 +76,19 @@ public final class KvNamespaces {
     }
 
     /**
-     * Lets a running node give up the log of its namespaces, and get each replica from the others.
-     * Does nothing unless the node reports that log as lost. Its files are set aside, also the only
-     * replica of a namespace.
+     * Lets a node give up the log of its namespaces, and get each replica from the others. The node
+     * does so only if it finds that log missing, outdated or damaged. Its files are set aside, also
+     * the only replica of a namespace.
      */
     public void replaceLog(NodeId node) {
-        startMoves(MovePlan.newBuilder().addReplaced(node.value()).build());
+        // With the present drained nodes, a server of 0.4.0 takes it for a plan that is stored
+        // already.
+        startMoves(
+                MovePlan.newBuilder()
+                        .addAllDrained(
+                                list(ListNamespacesRequest.getDefaultInstance()).getDrainedList())
+                        .addReplaced(node.value())
+                        .build());
     }
 
     private void delete(Namespace namespace, boolean force) {

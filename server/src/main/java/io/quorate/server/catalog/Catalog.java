@@ -187,6 +187,7 @@ public final class Catalog implements NodeService, NodeInfoPart {
                             .setRevision(record.revision());
             if (store.isFromBackup(record.revision())) {
                 // The next change stores it.
+                catalog.clearLogs().clearReplaced();
                 catalog.setRestoredGroups(
                         catalog.getNamespacesList().stream()
                                 .mapToInt(Namespace::getGroup)

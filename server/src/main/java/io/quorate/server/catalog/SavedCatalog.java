@@ -64,14 +64,24 @@ public final class SavedCatalog implements NodeService {
 
     @Override
     public void start() {
-        catalog.onChange(() -> saving.runWithin(0));
+        catalog.onChange(
+                () -> {
+                    saving.runWithin(0);
+                    confirm();
+                });
         load(folder.resolve(FILE))
                 .ifPresent(
                         saved -> {
                             loaded = saved;
                             catalog.assume(saved);
-                            confirming.runWithin(0);
                         });
+    }
+
+    /** Has the catalog read, with retries, unless it {@link Catalog#isConfirmed}. */
+    public void confirm() {
+        if (!catalog.isConfirmed()) {
+            confirming.runWithin(0);
+        }
     }
 
     /** The copy that the node had before this start; an empty one if it had none. */

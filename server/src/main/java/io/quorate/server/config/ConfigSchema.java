@@ -31,6 +31,7 @@ final class ConfigSchema {
     static final String CLUSTER = "cluster.name";
     static final String FOUNDING = "cluster.founding";
     static final String FOUNDED_FILE = "cluster.founded_file";
+    static final String SERVE_ALONE = "cluster.serve_alone";
     static final String ENGINE = Part.ENGINE.key();
     static final String TRANSPORT = Part.TRANSPORT.key();
     static final String STORAGE = Part.STORAGE.key();
@@ -152,6 +153,10 @@ final class ConfigSchema {
                         FOUNDED_FILE,
                         "",
                         "A file outside server.data_dir, which a node writes once the cluster is founded. While it exists, nodes whose data is gone begin again only after 'quorate cluster found'."),
+                Setting.bool(
+                        SERVE_ALONE,
+                        false,
+                        "Lets a node that starts serve its further namespaces without an answer from a peer. Give it for one start only: writes are lost if the node's files are an older copy, or a namespace was deleted meanwhile."),
                 Setting.text(
                         ENGINE,
                         "raft",

@@ -163,6 +163,11 @@ public record NodeConfig(
         return new ConfigSchema().typed(values).bool(ConfigSchema.ALLOW_DOWNGRADE);
     }
 
+    /** Whether an operator vouches that this node's files are its newest. */
+    public boolean mayServeAlone() {
+        return new ConfigSchema().typed(values).bool(ConfigSchema.SERVE_ALONE);
+    }
+
     /** This node's zone; empty if it has none. */
     public String zone() {
         return values.getOrDefault(ConfigSchema.ZONE, "");

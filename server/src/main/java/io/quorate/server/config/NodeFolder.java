@@ -63,7 +63,22 @@ public final class NodeFolder {
      * @throws IOException also if the node runs, or keeps its log or store on another disk
      */
     public Optional<Path> setAside() throws IOException {
-        List<Path> entries = new ArrayList<>(SetAside.dataIn(folder));
+        return setAside(SetAside.dataIn(folder));
+    }
+
+    /**
+     * As {@link #setAside()}, but the further namespaces stay: they may be intact, and have no
+     * other copy.
+     */
+    public Optional<Path> setDefaultAside() throws IOException {
+        return setAside(
+                SetAside.dataIn(folder).stream()
+                        .filter(entry -> !entry.endsWith(NodeConfig.NAMESPACES_FOLDER))
+                        .toList());
+    }
+
+    private Optional<Path> setAside(List<Path> data) throws IOException {
+        List<Path> entries = new ArrayList<>(data);
         entries.sort(Comparator.comparing(entry -> entry.endsWith(NodeConfig.CONSENSUS_FOLDER)));
         Optional<Path> aside = SetAside.move(folder, entries);
         if (aside.isPresent()) {

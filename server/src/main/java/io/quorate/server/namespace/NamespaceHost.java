@@ -186,7 +186,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             if (isStopped || !log.isNeeded()) {
                 return RecurringTask.IDLE;
             }
-            if (reports.ownLog().getLost() && log.isReplaced()) {
+            if (reports.ownLog().getLost() && log.mayGiveUp()) {
                 if (!log.giveUp()) {
                     return BUSY_PERIOD_MILLIS;
                 }
@@ -254,12 +254,8 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
     }
 
     private synchronized long confirm(NestedNode node) {
-        try {
-            if (isStopped || !log.mayRun(node, plan.nodes())) {
-                return awaitStart(log.awaitingPeer());
-            }
-        } catch (IOException e) {
-            return restartAfter(e);
+        if (isStopped || !log.mayRun(node)) {
+            return awaitStart(log.awaitingPeer());
         }
         isConfirmed = true;
         recording.runWithin(recordLog());

@@ -2,27 +2,35 @@ package io.quorate.server.namespace;
 
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.admin.v1.NamespaceLog;
+import io.quorate.admin.v1.NamespaceNode;
+import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.NodeId;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.server.catalog.Catalog;
 import io.quorate.server.catalog.SavedCatalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.placement.Overviews;
+import io.quorate.server.placement.RunningQuorum;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the log that a node's further namespaces share, and decides when replicas may run on it.
  *
  * <ul>
- *   <li>A node begins a log only if it has had none, or an operator has given the old one up.
+ *   <li>A node begins a log only if it has had none, or an operator has given the old one up. Once
+ *       its first log has been replaced, it also may if each of its namespaces has a running quorum
+ *       without it.
  *   <li>No replica runs before a peer has acknowledged this boot, and has named the namespaces that
  *       were deleted meanwhile. A node cannot see alone that all its files are outdated, and a sole
  *       replica needs no peer to decide.
@@ -39,7 +47,8 @@ final class SharedLog {
     private final Catalog catalog;
     private final SavedCatalog saved;
     private final LogIdentity identity;
-    private final AloneRequest request;
+    private final Supplier<NamespaceOverview> overview;
+    private final boolean mayServeAlone;
 
     /** The number for a new log, while the catalog is asked for it and until it is used. */
     private @Nullable CompletableFuture<Integer> numbering;
@@ -47,21 +56,34 @@ final class SharedLog {
     /** The read that confirms an operator's replacement, or the change that uses it up. */
     private @Nullable CompletableFuture<NamespaceCatalog> replacing;
 
-    private boolean mayServeAlone;
+    @Inject
+    SharedLog(
+            NodeConfig config,
+            LogFiles files,
+            Catalog catalog,
+            SavedCatalog saved,
+            Overviews overviews) {
+        this(config, files, catalog, saved, overviews::known);
+    }
 
-    SharedLog(NodeConfig config, LogFiles files, Catalog catalog, SavedCatalog saved) {
+    SharedLog(
+            NodeConfig config,
+            LogFiles files,
+            Catalog catalog,
+            SavedCatalog saved,
+            Supplier<NamespaceOverview> overview) {
         this.config = config;
         this.self = config.self().value();
         this.files = files;
         this.catalog = catalog;
         this.saved = saved;
         this.identity = new LogIdentity(config);
-        this.request = new AloneRequest(config);
+        this.overview = overview;
+        this.mayServeAlone = config.mayServeAlone();
     }
 
     /** Whether the node has a log, or is a witness of the others' logs. Blocks. */
-    boolean isNeeded() throws IOException {
-        mayServeAlone |= request.take();
+    boolean isNeeded() {
         return catalog.known().getNamespacesCount() > 0 || files.exists();
     }
 
@@ -71,6 +93,7 @@ final class SharedLog {
      * @throws LogIdentity.LostException unless the log is the one that the node has used
      */
     Optional<NestedNode> open() throws IOException {
+        saved.confirm();
         if (identity.isInUse(hadLogBeforeStart())) {
             if (!files.exists()) {
                 throw new LogIdentity.LostException("is missing");
@@ -78,14 +101,18 @@ final class SharedLog {
             return Optional.of(files.open(identity.check(OptionalLong.empty())));
         }
         identity.clear();
+        if (!catalog.isConfirmed()) {
+            return Optional.empty();
+        }
+        if (numbering == null
+                && !files.exists()
+                && catalog.known().containsLogs(self)
+                && !mayGiveUp()) {
+            throw new LogIdentity.LostException("is missing");
+        }
         if (numbering == null || numbering.isCompletedExceptionally()) {
             numbering =
-                    catalog.change(
-                                    next ->
-                                            withdrawReplacement(
-                                                    next.putLogs(
-                                                            self,
-                                                            next.getLogsOrDefault(self, 0) + 1)))
+                    catalog.change(next -> next.putLogs(self, next.getLogsOrDefault(self, 0) + 1))
                             .thenApply(stored -> stored.getLogsOrThrow(self))
                             .toCompletableFuture();
         }
@@ -108,14 +135,21 @@ final class SharedLog {
                                                         || each.getLeavingList().contains(self)));
     }
 
-    /** Whether an operator seems to have given the log up. */
-    boolean isReplaced() {
+    /** Whether a lost log may be given up, by this node's copy of the catalog. */
+    boolean mayGiveUp() throws IOException {
+        return isReplaced()
+                || (!identity.isInUse(true)
+                        && RunningQuorum.allOf(overview.get()).stream()
+                                .noneMatch(quorum -> quorum.needs(Set.of(self))));
+    }
+
+    private boolean isReplaced() {
         return catalog.known().getReplacedList().contains(self);
     }
 
     /**
-     * Sets a lost log aside, once the stored catalog confirms that it {@link #isReplaced}. Call it
-     * until it returns true.
+     * Sets a lost log aside, once the stored catalog confirms {@link #mayGiveUp}. Call it until it
+     * returns true.
      */
     boolean giveUp() throws IOException {
         if (replacing == null) {
@@ -124,7 +158,7 @@ final class SharedLog {
         if (!replacing.isDone()) {
             return false;
         }
-        boolean isConfirmed = resultOf(replacing).isPresent() && isReplaced();
+        boolean isConfirmed = resultOf(replacing).isPresent() && mayGiveUp();
         replacing = null;
         if (isConfirmed) {
             files.setAside();
@@ -145,20 +179,24 @@ final class SharedLog {
         next.clearReplaced().addAllReplaced(others);
     }
 
+    /** Whether replicas may run on the open log. */
+    boolean mayRun(NestedNode node) {
+        return mayServeAlone
+                || (node.isAcknowledged() && catalog.hasAsked())
+                || (catalog.isConfirmed()
+                        && overview.get().getNodesList().stream().noneMatch(this::mayBeWitness));
+    }
+
     /**
-     * Whether replicas may run on the open log. If no other member has ever had a log, none can
-     * know more of this one.
-     *
-     * @param members those of the cluster
+     * A peer without a log cannot know more of this one. One of 0.4.0 opens its log only for
+     * replicas.
      */
-    boolean mayRun(NestedNode node, List<NodeId> members) throws IOException {
-        mayServeAlone |= request.take();
-        boolean lacksWitnesses =
-                catalog.isConfirmed()
-                        && members.stream()
-                                .map(NodeId::value)
-                                .noneMatch(id -> id != self && catalog.known().containsLogs(id));
-        return mayServeAlone || lacksWitnesses || (node.isAcknowledged() && catalog.hasAsked());
+    private boolean mayBeWitness(NamespaceNode peer) {
+        boolean isIdleAndOld =
+                peer.getUp() && !peer.getRoom().hasLog() && peer.getReplicasCount() == 0;
+        return peer.getNode() != self
+                && catalog.known().containsLogs(peer.getNode())
+                && !isIdleAndOld;
     }
 
     /**
@@ -174,7 +212,7 @@ final class SharedLog {
 
     NamespaceLog awaitingPeer() {
         return problem(
-                "it waits for a peer to confirm that its files are the newest. Start one; or if no older copy of the files was put back, and no namespace was deleted meanwhile, restart it with 'quorate serve --alone'");
+                "it waits for a peer to confirm that its files are the newest. Start one, or mend its namespaces; or if no older copy of the files was put back, and no namespace was deleted meanwhile, restart it with --set cluster.serve_alone=true");
     }
 
     /** Why the log cannot be used, with the way out. */
@@ -195,7 +233,7 @@ final class SharedLog {
         return NamespaceLog.newBuilder()
                 .setLost(true)
                 .setProblem(
-                        "%s %s. Put the right files back; or give them up with 'quorate cluster replace %s', which copies each replica from the others of its namespace"
+                        "%s %s. Stop the node, and put the right files back; or give them up with 'quorate cluster replace %s', which copies each replica from the others of its namespace"
                                 .formatted(ReplicaFolder.logOf(config), how, self))
                 .build();
     }

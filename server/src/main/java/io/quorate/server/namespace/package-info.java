@@ -2,8 +2,7 @@
  * This node's replicas of namespaces. Begin at {@code NamespaceHost}.
  *
  * <ul>
- *   <li>The log that they share: {@code SharedLog}, {@code LogIdentity}, {@code LogFiles}, {@link
- *       AloneRequest}.
+ *   <li>The log that they share: {@code SharedLog}, {@code LogIdentity}, {@code LogFiles}.
  *   <li>Opening, repairing and deleting a replica: {@code HostedReplicas}, {@code ReplicaTasks},
  *       {@code ReplicaFailures}, {@code ReplicaFolder}.
  *   <li>Its parts: {@code ReplicaOpener}, {@code NamespaceReport}, and its {@code Quota}.

@@ -222,7 +222,7 @@ public final class NodeRejoin {
                     connection,
                     StateRequest.newBuilder().setLearner(config.self().value()).build());
             JoinPoint point = joinPoint(receiver);
-            folder.setAside()
+            folder.setDefaultAside()
                     .ifPresent(
                             to -> LOG.warn("node {} keeps its old files in {}", config.self(), to));
             write(point, history, receiver);

@@ -67,7 +67,7 @@ record DeletionCall(
                                 ended.completeExceptionally(
                                         KvFailure.answer(
                                                 KvErrorCode.TIMEOUT,
-                                                "namespace %s serves no more, and is deleted once its replicas have confirmed that; see 'quorate namespace describe %1$s'"
+                                                "namespace %s serves no more, and is deleted once its replicas have confirmed that. If they cannot, make sure that those out of reach are stopped, and repeat this with --force"
                                                         .formatted(request.getName()),
                                                 true)));
         return ended.whenComplete((done, failure) -> stopListening.run());

@@ -192,16 +192,13 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
         }
     }
 
-    /** Lets a node give up the log that it has lost, and get its replicas from the others. */
+    /**
+     * Lets a node give up the log that it has lost, and get its replicas from the others. A node
+     * with a sound log withdraws that.
+     */
     public void replaceLog(NamespaceCatalog.Builder catalog, int node) {
-        boolean isLost =
-                nodes.stream()
-                        .anyMatch(
-                                each ->
-                                        each.getNode() == node
-                                                && each.getUp()
-                                                && each.getRoom().getLog().getLost());
-        if (isLost && !catalog.getReplacedList().contains(node)) {
+        if (nodes.stream().anyMatch(each -> each.getNode() == node)
+                && !catalog.getReplacedList().contains(node)) {
             catalog.addReplaced(node);
         }
     }

@@ -90,7 +90,7 @@ public final class Overviews {
         return info.build();
     }
 
-    static NamespaceOverview of(NamespaceCatalog catalog, List<NamespaceNode> nodes) {
+    public static NamespaceOverview of(NamespaceCatalog catalog, List<NamespaceNode> nodes) {
         NamespaceOverview.Builder overview =
                 NamespaceOverview.newBuilder()
                         .setRevision(catalog.getRevision())

@@ -89,9 +89,9 @@ class NamespaceSimulationTest {
                         in(
                                         SERVER + "namespace/SharedLog",
                                         "a missing log is replaced without an operator")
-                                .was("identity.isInUse(hadLogBeforeStart())")
-                                .is("files.exists() && identity.isInUse(hadLogBeforeStart())"),
-                        "although its log is the newest"),
+                                .was("return isReplaced()")
+                                .is("return true"),
+                        "that no operator has replaced"),
                 arguments(
                         in(STEP, "a group ends before its leader is alone")
                                 .was("confirmed.members().members().equals(alone)")

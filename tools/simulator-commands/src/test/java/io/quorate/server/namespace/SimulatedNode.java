@@ -1,6 +1,7 @@
 package io.quorate.server.namespace;
 
 import io.quorate.admin.v1.NamespaceLog;
+import io.quorate.admin.v1.NamespaceNode;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.StateMachine;
@@ -27,6 +28,7 @@ import io.quorate.server.paging.PagePool;
 import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.peer.PeerExchange;
 import io.quorate.server.peer.v1.NodeInfo;
+import io.quorate.server.placement.Overviews;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.NodeResources;
 import io.quorate.server.replica.OpenNamespaces;
@@ -45,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -115,7 +118,11 @@ public final class SimulatedNode {
      * @param hosts whether the node runs further namespaces
      */
     public void start(
-            ConsensusEngine engine, Log log, UnaryOperator<LocalReplicas> observer, boolean hosts) {
+            ConsensusEngine engine,
+            Log log,
+            UnaryOperator<LocalReplicas> observer,
+            Supplier<List<NamespaceNode>> nodes,
+            boolean hosts) {
         NodeConfig config = home.config();
         Services services = home.services();
         ofDefault =
@@ -129,7 +136,12 @@ public final class SimulatedNode {
                 new NamespaceHost(
                         new ReplicaOpener(
                                 ofDefault, catalog, (entry, replica) -> servePeers(replica)),
-                        new SharedLog(config, log, catalog, saved),
+                        new SharedLog(
+                                config,
+                                log,
+                                catalog,
+                                saved,
+                                () -> Overviews.of(catalog.known(), nodes.get())),
                         engine,
                         new OpenNamespaces(),
                         reports,

@@ -74,6 +74,7 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
                 engine,
                 this,
                 real -> new ObservedReplicas(world, host, real, this::watch),
+                world::reports,
                 !folder.isGivenUp() && !world.mishap.keepsDown(host.id()));
         host.dropMessagesIf(
                 envelope ->
