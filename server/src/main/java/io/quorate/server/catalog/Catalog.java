@@ -186,7 +186,9 @@ public final class Catalog implements NodeService, NodeInfoPart {
                     NamespaceCatalog.parseFrom(record.body()).toBuilder()
                             .setRevision(record.revision());
             if (store.isFromBackup(record.revision())) {
-                // An entry that is not ready may yet serve here. The next change stores it.
+                // The next change stores it.
+                catalog.clearLogs().clearReplaced();
+                // An entry that is not ready may yet serve here.
                 catalog.setRestoredGroups(
                         catalog.getNamespacesList().stream()
                                 .takeWhile(Namespace::getReady)

@@ -39,7 +39,7 @@ public final class RestoredCatalog {
     public RestoredCatalog(
             NamespaceCatalog old, ClusterId cluster, List<Config.MemberConfig> members) {
         NamespaceCatalog.Builder kept =
-                old.toBuilder().clearDrained().clearLogs().clearReplaced().clearUnconfirmed();
+                old.toBuilder().clearDrained().clearUnconfirmed();
         old.getNamespacesList().stream()
                 .filter(Namespace::getEnding)
                 .forEach(each -> Tombstones.delete(kept, each.getId()));
