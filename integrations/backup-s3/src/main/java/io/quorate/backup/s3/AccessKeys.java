@@ -13,7 +13,7 @@ import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
-/** The access key that the settings or the environment give. Reads its file for each request. */
+/** The access key that the settings or the environment give. Reads its files for each request. */
 final class AccessKeys implements AwsCredentialsProvider {
     private static final int FILE_BYTES_MAX = 4096;
 
@@ -29,7 +29,7 @@ final class AccessKeys implements AwsCredentialsProvider {
     }
 
     private AwsCredentials fromFile(Path file) {
-        List<String> lines = linesOf(file);
+        List<String> lines = linesOf(file, "secret_key_file");
         return switch (lines.size()) {
             case 1 -> AwsBasicCredentials.create(keyId(), lines.get(0));
             case 2 -> AwsBasicCredentials.create(lines.get(0), lines.get(1));
@@ -40,7 +40,7 @@ final class AccessKeys implements AwsCredentialsProvider {
         };
     }
 
-    private static List<String> linesOf(Path file) {
+    private static List<String> linesOf(Path file, String setting) {
         try (InputStream in = Files.newInputStream(file)) {
             return new String(in.readNBytes(FILE_BYTES_MAX), UTF_8)
                     .lines()
@@ -49,7 +49,7 @@ final class AccessKeys implements AwsCredentialsProvider {
                     .toList();
         } catch (IOException e) {
             throw new SetupException(
-                    file + " is not there or cannot be read; check the S3 setting secret_key_file");
+                    file + " is not there or cannot be read; check the S3 setting " + setting);
         }
     }
 
@@ -67,10 +67,20 @@ final class AccessKeys implements AwsCredentialsProvider {
     }
 
     private String keyId() {
-        return settings.keyId()
+        return settings.keyIdFile()
+                .map(AccessKeys::keyIdIn)
+                .or(settings::keyId)
                 .orElseThrow(
                         () ->
                                 new SetupException(
                                         "the access key has no ID; give the S3 setting access_key_id or AWS_ACCESS_KEY_ID"));
+    }
+
+    private static String keyIdIn(Path file) {
+        List<String> lines = linesOf(file, "access_key_id_file");
+        if (lines.size() != 1) {
+            throw new SetupException(file + " must have the ID of the access key alone");
+        }
+        return lines.get(0);
     }
 }

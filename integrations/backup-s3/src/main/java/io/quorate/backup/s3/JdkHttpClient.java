@@ -1,10 +1,13 @@
 package io.quorate.backup.s3;
 
 import io.quorate.api.PemFiles;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -19,7 +22,9 @@ import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
+import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
@@ -31,6 +36,8 @@ final class JdkHttpClient implements SdkHttpClient {
     /** The JDK's client sets these itself. */
     private static final Set<String> RESERVED =
             Set.of("connection", "content-length", "expect", "host");
+
+    private static final int ERROR_BYTES_MAX = 64 << 10;
 
     private final HttpClient client;
     private final Duration timeout;
@@ -87,18 +94,42 @@ final class JdkHttpClient implements SdkHttpClient {
             var response = deadline.await(pending);
             ResponseBody body = new ResponseBody(deadline);
             response.body().subscribe(body);
-            return HttpExecuteResponse.builder()
-                    .response(
-                            SdkHttpResponse.builder()
-                                    .statusCode(response.statusCode())
-                                    .headers(response.headers().map())
-                                    .build())
-                    .responseBody(AbortableInputStream.create(body, body::close))
-                    .build();
+            SdkHttpResponse head =
+                    SdkHttpResponse.builder()
+                            .statusCode(response.statusCode())
+                            .headers(response.headers().map())
+                            .build();
+            return request.httpRequest().method() == SdkHttpMethod.PUT && head.isSuccessful()
+                    ? checkedWrite(head, body)
+                    : answer(head, AbortableInputStream.create(body, body::close));
         } catch (IOException e) {
             pending.cancel(true);
             throw e;
         }
+    }
+
+    /** The SDK ignores the body of a write's success, which may be an error or a proxy's page. */
+    private static HttpExecuteResponse checkedWrite(SdkHttpResponse head, InputStream body)
+            throws IOException {
+        try (body) {
+            byte[] bytes = body.readNBytes(ERROR_BYTES_MAX);
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            boolean isStored =
+                    text.isBlank()
+                            || (head.firstMatchingHeader("ETag").isPresent()
+                                    && !text.contains("<Error"));
+            return answer(
+                    isStored
+                            ? head
+                            : head.toBuilder()
+                                    .statusCode(HttpStatusCode.INTERNAL_SERVER_ERROR)
+                                    .build(),
+                    AbortableInputStream.create(new ByteArrayInputStream(bytes)));
+        }
+    }
+
+    private static HttpExecuteResponse answer(SdkHttpResponse head, AbortableInputStream body) {
+        return HttpExecuteResponse.builder().response(head).responseBody(body).build();
     }
 
     private static HttpRequest translated(HttpExecuteRequest request, Deadline deadline) {

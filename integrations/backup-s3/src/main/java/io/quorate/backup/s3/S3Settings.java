@@ -22,6 +22,7 @@ final class S3Settings {
     private static final String ADDRESSING = "addressing";
     private static final String CREDENTIALS = "credentials";
     private static final String KEY_ID = "access_key_id";
+    private static final String KEY_ID_FILE = "access_key_id_file";
     private static final String SECRET_FILE = "secret_key_file";
     private static final String CA_FILE = "ca_file";
     private static final String TIMEOUT = "timeout";
@@ -66,6 +67,10 @@ final class S3Settings {
                             "",
                             "The ID of the access key. If empty, AWS_ACCESS_KEY_ID has it."),
                     Setting.path(
+                            KEY_ID_FILE,
+                            "",
+                            "A file with the ID of the access key, in place of access_key_id; a change takes effect at once."),
+                    Setting.path(
                             SECRET_FILE,
                             "",
                             "A file with the secret key, or with the key's ID and the secret on two lines; a change takes effect at once. If empty, AWS_SECRET_ACCESS_KEY has the secret."),
@@ -97,7 +102,11 @@ final class S3Settings {
         if (!REGION_NAME.matcher(settings.text(REGION)).matches()) {
             problems.add(new SettingProblem(REGION, "must be a name such as eu-central-1"));
         }
-        for (String key : List.of(KEY_ID, SECRET_FILE)) {
+        if (!settings.text(KEY_ID).isEmpty() && !settings.text(KEY_ID_FILE).isEmpty()) {
+            problems.add(
+                    new SettingProblem(KEY_ID_FILE, "must be empty if access_key_id is given"));
+        }
+        for (String key : List.of(KEY_ID, KEY_ID_FILE, SECRET_FILE)) {
             if (!settings.text(CREDENTIALS).equals("keys") && !settings.text(key).isEmpty()) {
                 problems.add(
                         new SettingProblem(key, "must be empty unless the credentials are keys"));
@@ -155,6 +164,10 @@ final class S3Settings {
 
     Optional<String> keyId() {
         return text(KEY_ID, "AWS_ACCESS_KEY_ID");
+    }
+
+    Optional<Path> keyIdFile() {
+        return text(KEY_ID_FILE).map(Path::of);
     }
 
     Optional<Path> secretFile() {

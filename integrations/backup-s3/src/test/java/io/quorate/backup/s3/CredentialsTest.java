@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
@@ -101,6 +102,24 @@ class CredentialsTest {
         assertThat(lastHeader("Authorization")).containsPattern("Credential=own/\\d+/here/");
         assertThat(lastHeader("X-Amz-Security-Token")).isNull();
         assertThat(cloud.requests).isEmpty();
+    }
+
+    @Test
+    void aNewIdInItsFileSignsTheNextRequest(@TempDir Path folder) throws IOException {
+        Path id = folder.resolve("id");
+        try (ObjectStore opened =
+                s3.store(
+                        Map.of("access_key_id_file", id.toString()),
+                        Map.of("AWS_ACCESS_KEY_ID", "stale", "AWS_SECRET_ACCESS_KEY", "secret"))) {
+            for (String name : List.of("first", "second")) {
+                Files.writeString(id, name + "\n");
+                opened.put("a", new byte[1]);
+                assertThat(lastHeader("Authorization")).contains("Credential=" + name + "/");
+            }
+            Files.writeString(id, "");
+            assertThatThrownBy(() -> opened.put("a", new byte[1]))
+                    .hasMessageContaining(id + " must have the ID");
+        }
     }
 
     @Test

@@ -250,4 +250,15 @@ class S3FaultsTest {
         https.setHttpsConfigurator(new HttpsConfigurator(context));
         return new ScriptedServer(https);
     }
+
+    @Test
+    void aWriteWhoseSuccessHasAnErrorOrAPageIsNotStored() throws IOException {
+        server.answers(server.reply(200, "<html>Sign in</html>"), server.reply(200, ""));
+        store.put("a", new byte[1]);
+        assertThat(server.requests).hasSize(2);
+
+        server.answers(server.error(200, "InternalError", "ETag", "any"));
+        assertThatThrownBy(() -> store.put("a", new byte[1]))
+                .hasMessageContainingAll("cannot write", "InternalError");
+    }
 }
