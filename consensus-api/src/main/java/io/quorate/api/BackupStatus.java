@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param snapshotTime when the newest complete snapshot in the store was taken
  * @param spoolBytes the disk space of the commands that wait for the store on this node
  * @param problem why the last attempt has failed; empty if it has not
+ * @param oldKeyUntil about when the last backups expire that may be encrypted to other recipients;
+ *     empty once the store is not known to have any
  */
 public record BackupStatus(
         String location,
@@ -27,9 +29,32 @@ public record BackupStatus(
         Duration age,
         Optional<Instant> snapshotTime,
         long spoolBytes,
-        Optional<String> problem) {
+        Optional<String> problem,
+        Optional<Instant> oldKeyUntil) {
 
     public BackupStatus {
         recipients = List.copyOf(recipients);
+    }
+
+    /** The status of backups that need no earlier key. */
+    public BackupStatus(
+            String location,
+            Duration keep,
+            List<String> recipients,
+            long position,
+            Duration age,
+            Optional<Instant> snapshotTime,
+            long spoolBytes,
+            Optional<String> problem) {
+        this(
+                location,
+                keep,
+                recipients,
+                position,
+                age,
+                snapshotTime,
+                spoolBytes,
+                problem,
+                Optional.empty());
     }
 }

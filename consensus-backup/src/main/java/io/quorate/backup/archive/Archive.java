@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 
 /**
  * The backups of one group in a store: snapshots, their parts, the log, and digests of the running
- * state. No object ever changes, so nodes need no lock. Objects with other names are ignored.
- * Thread-safe.
+ * state. No object but a node's own {@link Heartbeat}s ever changes, so nodes need no lock. Objects
+ * with other names are ignored. Thread-safe.
  *
  * <p>The methods that read an object throw a {@link DamagedObjectException} if it is missing, cut
  * or changed.

@@ -79,6 +79,11 @@ public final class Identities {
                             .replace("\0", "");
         }
         List<String> keys = KEY.matcher(text).results().map(key -> key.group(1)).toList();
+        if (keys.isEmpty() && (text.contains(PREFIX + "PQ-") || text.contains("AGE-PLUGIN-"))) {
+            throw new IOException(
+                    file
+                            + " has a post-quantum or plugin key, but backups are encrypted to X25519 keys of age; give the secret key of one of their recipients");
+        }
         if (keys.isEmpty()) {
             throw new IOException(
                     file

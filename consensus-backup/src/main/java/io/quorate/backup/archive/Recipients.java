@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,11 @@ import java.util.regex.Pattern;
 /** The public keys to which objects are encrypted, in the format of age. Thread-safe. */
 public final class Recipients {
     private static final int OVERHEAD_BYTES = 4 << 10;
+
+    private static final int FINGERPRINT_DIGITS = 16;
+
+    /** Such a key of age names its kind between two ones; the data of a key has no digit 1. */
+    private static final Pattern OTHER_KIND = Pattern.compile("^(ssh-|age1[a-z]{2,12}1.{58})");
 
     private final List<String> keys;
 
@@ -47,6 +53,10 @@ public final class Recipients {
             throw new IllegalArgumentException(
                     "has a secret key, which no node should hold; give the public one, which begins with age1");
         }
+        if (keys.stream().anyMatch(OTHER_KIND.asPredicate())) {
+            throw new IllegalArgumentException(
+                    "has a post-quantum, SSH or plugin key, but backups take only X25519 keys of age; 'quorate cluster backup keygen FILE' makes one");
+        }
         try {
             new Recipients(keys).writers();
         } catch (GeneralSecurityException | IllegalArgumentException e) {
@@ -60,6 +70,12 @@ public final class Recipients {
     /** Sorted. */
     public List<String> keys() {
         return keys;
+    }
+
+    /** Tells these keys from others, without giving away what a forger of objects would need. */
+    public String fingerprint() {
+        return Sha256.of(toString().getBytes(StandardCharsets.UTF_8))
+                .substring(0, FINGERPRINT_DIGITS);
     }
 
     private List<RecipientStanzaWriter> writers() throws GeneralSecurityException {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  *   quorate snapshot 1
- *   NAME server|application CLUSTER GROUP ENGINE FORMAT|- LAST-COMMAND
+ *   NAME server|application CLUSTER GROUP ENGINE FORMAT|- LAST-COMMAND [RECIPIENTS]
  *   file NAME ID           for each file, with a URL-encoded name
  *   part NAME SIZE SHA256  for each of its parts, as they are stored
  *   sha256 OF-ALL-ABOVE
@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  *
  * @param lastCommand no command lies after this position and within the snapshot
  * @param format as {@link io.quorate.runtime.support.StateFiles#format}
+ * @param recipients their {@link Recipients#fingerprint}; empty if the index does not say
  */
 public record SnapshotIndex(
         SnapshotName name,
@@ -34,6 +35,7 @@ public record SnapshotIndex(
         BackupOrigin origin,
         String engine,
         String format,
+        String recipients,
         List<File> files) {
     private static final String FORMAT = "quorate snapshot 1";
     private static final String APPLICATION = "application";
@@ -83,7 +85,9 @@ public record SnapshotIndex(
                 origin.group(),
                 engine,
                 format.isEmpty() ? STREAM : format,
-                lastCommand);
+                recipients.isEmpty()
+                        ? String.valueOf(lastCommand)
+                        : lastCommand + " " + recipients);
         for (File file : files) {
             addLine(
                     text,
@@ -155,6 +159,12 @@ public record SnapshotIndex(
                         head[1].equals(APPLICATION),
                         Integer.parseInt(head[3]));
         return new SnapshotIndex(
-                name, Long.parseLong(head[6]), origin, head[4], isStream ? "" : head[5], files);
+                name,
+                Long.parseLong(head[6]),
+                origin,
+                head[4],
+                isStream ? "" : head[5],
+                head.length > 7 ? head[7] : "",
+                files);
     }
 }

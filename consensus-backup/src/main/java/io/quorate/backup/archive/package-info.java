@@ -3,7 +3,8 @@
  * io.quorate.backup.archive.Archive}. Internal.
  *
  * <ul>
- *   <li>The log: {@link LogObject}, {@link LogName}, {@link LoggedCommand}.
+ *   <li>The log: {@link LogObject}, {@link LogName}, {@link LoggedCommand}. A {@link Heartbeat}
+ *       says where it should end.
  *   <li>Snapshots: {@link SnapshotIndex}, {@link SnapshotName}, {@link SnapshotSurvey}.
  *   <li>Encryption: {@link Recipients} are the public keys, and {@link Identities} the secret ones.
  * </ul>

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,17 @@ public final class Verifier {
 
         public boolean isIntact() {
             return gaps.isEmpty() && problems.isEmpty();
+        }
+
+        public Report withGap(String gap) {
+            return new Report(
+                    snapshots,
+                    logObjects,
+                    digestsCompared,
+                    position,
+                    digest,
+                    Stream.concat(gaps.stream(), Stream.of(gap)).toList(),
+                    problems);
         }
     }
 

@@ -16,6 +16,7 @@ final class Frontier {
     private long position;
     private long positionMillis;
     private boolean hasGap;
+    private volatile boolean knowsSnapshots;
 
     /** Where the frontier stands short of the spool, or -1; and since when. */
     private long stuckAt = -1;
@@ -34,6 +35,7 @@ final class Frontier {
 
     /** Starts again from the newest complete snapshot, unless the known log leads there. */
     synchronized void setSnapshot(Optional<SnapshotName> newest) {
+        knowsSnapshots = true;
         if (newest.equals(snapshot())) {
             return;
         }
@@ -85,6 +87,7 @@ final class Frontier {
      */
     void update(Archive archive, long spooledAfter, long nowMillis, long patienceMillis)
             throws IOException {
+        assumeSnapshot(archive);
         Optional<SnapshotName> base = snapshot();
         if (base.isPresent() && position() < spooledAfter) {
             archive.listLog(
@@ -104,6 +107,20 @@ final class Frontier {
             hasGap = isShort && stuck.isOver(nowMillis, patienceMillis);
             if (isShort) {
                 currentMillis = positionMillis;
+            }
+        }
+    }
+
+    /** Trusts the newest name until the first survey, which may wait for another group's upload. */
+    private void assumeSnapshot(Archive archive) throws IOException {
+        if (knowsSnapshots) {
+            return;
+        }
+        Optional<SnapshotName> newest =
+                archive.snapshots().stream().reduce((older, newer) -> newer);
+        synchronized (this) {
+            if (!knowsSnapshots) {
+                setSnapshot(newest);
             }
         }
     }

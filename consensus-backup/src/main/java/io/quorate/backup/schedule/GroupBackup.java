@@ -3,10 +3,13 @@ package io.quorate.backup.schedule;
 import io.quorate.api.BackupStatus;
 import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.StateMachine;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
+import io.quorate.backup.archive.Heartbeat;
 import io.quorate.backup.store.ObjectStore;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSubject;
@@ -28,14 +31,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One replica's work for its group's backups, in steps that the {@link Scheduler} calls, and its
- * status. A step that fails is repeated later. Thread-safe, with one thread for each kind of step.
+ * status. A step that fails is repeated later. Thread-safe, with one thread at a time for each kind
+ * of step.
  */
-final class GroupBackup {
+final class GroupBackup implements LogThreads.Source {
     private static final Logger LOG = LoggerFactory.getLogger(GroupBackup.class);
-    private static final String CONCERN = "backup";
+    static final String CONCERN = "backup";
 
     /** A failure becomes a concern after so long. */
-    private static final int FAILING_TICKS = 30;
+    static final int FAILING_TICKS = 30;
 
     /** How far the log, or a snapshot, may be overdue without a concern. */
     private static final long LATE_MILLIS = TimeUnit.MINUTES.toMillis(5);
@@ -70,8 +74,8 @@ final class GroupBackup {
     private volatile boolean isForked;
     private volatile boolean isClosed;
 
-    /** Guarded by this. */
-    private @Nullable Uploads uploads;
+    /** Written under the lock of this. */
+    private volatile @Nullable Uploads uploads;
 
     GroupBackup(
             BackupOrigin origin,
@@ -101,12 +105,75 @@ final class GroupBackup {
         return started == null ? ownClock.getAsLong() : started.nowMillis();
     }
 
-    void uploadLog() {
-        if (Objects.requireNonNull(subject).restsWhenIdle()
-                && frontier.hasSnapshotOf(spool.needed())) {
-            restedMillis = nowMillis();
+    @Override
+    public boolean takeLogTurn() {
+        long now = nowMillis();
+        if (isResting()) {
+            restedMillis = now;
         }
-        attempt("the log", logFailure, current -> current.log().run(nowMillis()));
+        Uploads current = isClosed || isForked ? null : uploads();
+        if (current == null) {
+            return false;
+        }
+        if (current.log().checkCaughtUp(now)) {
+            onSuccess("the log", logFailure);
+            return false;
+        }
+        return current.log().takeTurn(now, leads());
+    }
+
+    @Override
+    public void uploadLog() {
+        attempt(
+                "the log",
+                logFailure,
+                current -> {
+                    spool.label(current.id());
+                    current.log().run(nowMillis(), leads());
+                    return true;
+                });
+    }
+
+    /**
+     * Empty unless this replica leads, and has applied all that it knows to be decided. An
+     * application's further groups have none, since they share no archive.
+     */
+    Optional<Heartbeat> heartbeat() {
+        Uploads current = uploads;
+        if (current == null
+                || isClosed
+                || isForked
+                || (origin.isApplication() && origin.group() != 0)) {
+            return Optional.empty();
+        }
+        ConsensusEngine engine = Objects.requireNonNull(subject).engine();
+        long now = nowMillis();
+        EngineStatus status = engine.status();
+        return status.leading() && status.applied() >= status.decided()
+                ? Optional.of(new Heartbeat(current.id(), spool.needed(), now, engine.name()))
+                : Optional.empty();
+    }
+
+    private boolean leads() {
+        return Objects.requireNonNull(subject).engine().status().leading();
+    }
+
+    boolean isDestructive(Bytes command) {
+        return !Objects.requireNonNull(subject).destructiveRequests(command).isEmpty();
+    }
+
+    boolean isResting() {
+        return snapshots().filter(schedule -> schedule.isResting(spool.needed())).isPresent();
+    }
+
+    private Optional<SnapshotSchedule> snapshots() {
+        return Optional.ofNullable(uploads).map(Uploads::snapshots);
+    }
+
+    /** Whether the spool has nothing that the store lacks. Ask before {@link #close}. */
+    boolean isUploaded() {
+        Uploads current = uploads;
+        return current != null && current.log().hasReleasedAll();
     }
 
     void uploadSnapshot() {
@@ -128,6 +195,7 @@ final class GroupBackup {
                 "the log",
                 logFailure,
                 current -> {
+                    spool.label(current.id());
                     current.log().flush();
                     return true;
                 });
@@ -136,8 +204,8 @@ final class GroupBackup {
     private void attempt(String what, AtomicReference<@Nullable Failure> failure, Step step) {
         try {
             Uploads current = isClosed || isForked ? null : uploads();
-            if (current != null && step.run(current) && failure.getAndSet(null) != null) {
-                LOG.info("{} can be backed up again", what);
+            if (current != null && step.run(current)) {
+                onSuccess(what, failure);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -150,11 +218,17 @@ final class GroupBackup {
     }
 
     /** The JDK's message about a file is often only its name. */
-    private static String describe(Throwable failure) {
+    static String describe(Throwable failure) {
         boolean isSentence =
                 (failure instanceof IOException && !(failure instanceof FileSystemException))
                         || failure instanceof ConsensusException;
         return isSentence ? String.valueOf(failure.getMessage()) : failure.toString();
+    }
+
+    private static void onSuccess(String what, AtomicReference<@Nullable Failure> failure) {
+        if (failure.getAndSet(null) != null) {
+            LOG.info("{} can be backed up again", what);
+        }
     }
 
     private void onFailure(String problem, AtomicReference<@Nullable Failure> failure) {
@@ -181,7 +255,8 @@ final class GroupBackup {
             uploads =
                     new Uploads(
                             id,
-                            new LogUploader(archive, spool, settings, replica, frontier),
+                            new LogUploader(
+                                    archive, spool, settings, this::isDestructive, frontier),
                             new SnapshotSchedule(archive, settings, replica, frontier, upload));
         }
         return uploads;
@@ -198,7 +273,14 @@ final class GroupBackup {
                         reached.ageMillis(isForked ? Long.MAX_VALUE : spool.needed(), nowMillis())),
                 reached.snapshot().map(name -> Instant.ofEpochMilli(name.timeMillis())),
                 spool.bytes(),
-                failure().map(Failure::problem));
+                failure().map(Failure::problem).or(this::retentionProblem),
+                snapshots().flatMap(SnapshotSchedule::oldKeyUntil));
+    }
+
+    private Optional<String> retentionProblem() {
+        return snapshots()
+                .flatMap(SnapshotSchedule::refusedDeletion)
+                .map(e -> "expired backups cannot be deleted: " + describe(e));
     }
 
     private Optional<Failure> failure() {
@@ -219,7 +301,11 @@ final class GroupBackup {
                 isForked
                         ? "stop the copy; then give this cluster another folder or url for its backups, and restart its nodes"
                         : "check the store, the node's access to it, and the node's disk";
-        return lasting.map(Failure::problem).or(() -> otherProblem(now)).stream()
+        return lasting
+                .map(Failure::problem)
+                .or(() -> otherProblem(now))
+                .or(this::retentionProblem)
+                .stream()
                 .map(
                         problem ->
                                 new Concern(
@@ -259,6 +345,7 @@ final class GroupBackup {
 
     void close() {
         isClosed = true;
+        Optional.ofNullable(uploads).map(Uploads::id).ifPresent(spool::label);
         spool.close();
     }
 }

@@ -1,20 +1,21 @@
 package io.quorate.backup.schedule;
 
+import io.quorate.api.Bytes;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.LogName;
 import io.quorate.backup.archive.LogObject;
 import io.quorate.backup.archive.LoggedCommand;
-import io.quorate.runtime.backup.BackupSubject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Uploads the commands in a spool that the archive lacks, and releases those that it has. The
- * leader uploads at once; any other replica if nobody has for a while. For one thread.
+ * leader uploads at once; any other replica if nobody has for a while. For one thread at a time.
  *
  * <p>Invariant: a command is released only if a listing or an upload has shown an object with it.
  */
@@ -41,12 +42,12 @@ final class LogUploader {
     private final Archive archive;
     private final Spool spool;
     private final BackupSettings settings;
-    private final BackupSubject subject;
+    private final Predicate<Bytes> isDestructive;
     private final Frontier frontier;
     private final Pause pause = new Pause();
 
     /** All commands up to here are in the archive, or are not in the spool. */
-    private long released;
+    private volatile long released;
 
     /** What {@link #released} was when the last run ended with commands left; else -1. */
     private long stuckAt = -1;
@@ -57,39 +58,56 @@ final class LogUploader {
             Archive archive,
             Spool spool,
             BackupSettings settings,
-            BackupSubject subject,
+            Predicate<Bytes> isDestructive,
             Frontier frontier) {
         this.archive = archive;
         this.spool = spool;
         this.settings = settings;
-        this.subject = subject;
+        this.isDestructive = isDestructive;
         this.frontier = frontier;
     }
 
-    /**
-     * Does what is due.
-     *
-     * @return false if nothing was
-     */
-    boolean run(long nowMillis) throws IOException {
-        released = Math.min(released, spool.takeRewind());
-        boolean leads = subject.engine().status().leading();
-        if (frontier.position() >= spool.needed() && released >= spool.needed()) {
+    /** Whether the archive restores all that the replica has. Does not block. */
+    boolean checkCaughtUp(long nowMillis) {
+        rewind();
+        boolean isCaughtUp = frontier.position() >= spool.needed() && hasReleasedAll();
+        if (isCaughtUp) {
             frontier.onCaughtUp(nowMillis);
-            return true;
         }
-        if (!pause.isOver(
-                nowMillis,
-                settings.logIntervalMillis() + (leads ? 0 : settings.ticks(FOLLOWER_TICKS)))) {
-            return false;
+        return isCaughtUp;
+    }
+
+    /** Any thread may ask. */
+    boolean hasReleasedAll() {
+        return released >= spool.needed();
+    }
+
+    private void rewind() {
+        long position = spool.takeRewind();
+        if (position < released) {
+            released = position;
         }
-        pause.begin(nowMillis);
+    }
+
+    /** Whether it is time to {@link #run}; if so, the next pause begins. Does not block. */
+    boolean takeTurn(long nowMillis, boolean leads) {
+        boolean isDue =
+                pause.isOver(
+                        nowMillis,
+                        settings.logIntervalMillis()
+                                + (leads ? 0 : settings.ticks(FOLLOWER_TICKS)));
+        if (isDue) {
+            pause.begin(nowMillis);
+        }
+        return isDue;
+    }
+
+    void run(long nowMillis, boolean leads) throws IOException {
         transfer(leads);
         long patience =
                 2 * (settings.logIntervalMillis() + settings.ticks(FOLLOWER_TICKS))
                         + settings.ticks(GAP_TICKS);
         frontier.update(archive, spool.continuesAfter(released), nowMillis, patience);
-        return true;
     }
 
     /**
@@ -102,15 +120,21 @@ final class LogUploader {
 
     /** Uploads all that the archive lacks, whether or not this replica leads. */
     void flush() throws IOException {
-        released = Math.min(released, spool.takeRewind());
         transfer(true);
     }
 
     private void transfer(boolean isOwnTurn) throws IOException {
+        rewind();
+        try (BatchMemory.Share memory = spool.space().memory().newShare()) {
+            transfer(isOwnTurn, memory);
+        }
+    }
+
+    private void transfer(boolean isOwnTurn, BatchMemory.Share memory) throws IOException {
         boolean uploads = isOwnTurn;
         long wanted = spool.needed();
         while (released < wanted) {
-            Spool.Batch batch = spool.read(released).orElse(null);
+            Spool.Batch batch = spool.read(released, memory::resize).orElse(null);
             if (batch == null) {
                 released = wanted;
                 break;
@@ -181,13 +205,11 @@ final class LogUploader {
     }
 
     private void upload(Spool.Batch batch, List<LogName> stored) throws IOException {
-        boolean isDestructive =
+        boolean isMarked =
                 batch.commands().stream()
-                        .anyMatch(
-                                command ->
-                                        !subject.destructiveRequests(command.decision().command())
-                                                .isEmpty());
-        LogName name = LogName.of(batch.after(), batch.commands(), isDestructive);
+                        .map(command -> command.decision().command())
+                        .anyMatch(isDestructive);
+        LogName name = LogName.of(batch.after(), batch.commands(), isMarked);
         String previous =
                 stored.stream()
                         .filter(other -> other.last() == batch.after())

@@ -8,32 +8,34 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.backup.store.ObjectStore;
 import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.BackupReporter;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.storage.FreeSpace;
 import io.quorate.runtime.support.DaemonThreads;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The two threads of a node's backups: a long snapshot must not hold up the log. */
+/** The threads of a node's backups. Snapshots take turns on one, which holds up no log. */
 final class Scheduler implements BackupScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
     private static final String SPOOLS = "backup-spool";
@@ -43,10 +45,14 @@ final class Scheduler implements BackupScheduler {
     private final BackupSettings settings;
     private final ObjectStore store;
     private final SpoolSpace space;
-    private final ScheduledExecutorService logs;
+    private final LogThreads logs;
+    private final LeftSpools left;
     private final ScheduledExecutorService snapshots;
 
     private final Set<GroupBackup> started = new CopyOnWriteArraySet<>();
+
+    /** The closed groups whose spools have nothing that the store lacks. */
+    private final Set<Integer> uploaded = ConcurrentHashMap.newKeySet();
 
     /** While a last upload that has timed out goes on, further groups close without waiting. */
     private volatile Future<?> overdue = CompletableFuture.allOf();
@@ -60,29 +66,32 @@ final class Scheduler implements BackupScheduler {
                         settings.spoolBytesMax(),
                         () -> FreeSpace.spareBytes(folder),
                         System::nanoTime);
-        this.logs = newThread("backup-log-" + self);
-        this.snapshots = newThread("backup-snapshots-" + self);
-        eachTick(logs, GroupBackup::uploadLog);
-        eachTick(snapshots, GroupBackup::uploadSnapshot);
-    }
-
-    private void eachTick(ScheduledExecutorService thread, Consumer<GroupBackup> step) {
         long tick = settings.ticks(1);
-        thread.scheduleWithFixedDelay(
-                () -> started.forEach(step), tick, tick, TimeUnit.MILLISECONDS);
+        this.logs = new LogThreads(self, tick);
+        this.left = new LeftSpools(settings, store, space, logs, this::mayBeDestructive);
+        this.snapshots =
+                Executors.newSingleThreadScheduledExecutor(
+                        task -> DaemonThreads.create("backup-snapshots-" + self, task));
+        snapshots.scheduleWithFixedDelay(
+                () -> started.forEach(GroupBackup::uploadSnapshot),
+                tick,
+                tick,
+                TimeUnit.MILLISECONDS);
+        left.recover(spools);
+        logs.add(new Heartbeats(new HeartbeatUploader(self, store)));
     }
 
-    private static ScheduledExecutorService newThread(String name) {
-        ScheduledThreadPoolExecutor executor =
-                new ScheduledThreadPoolExecutor(1, task -> DaemonThreads.create(name, task));
-        executor.setRemoveOnCancelPolicy(true);
-        return executor;
+    /** All groups of a node judge alike. A needless mark only makes a listing read the object. */
+    private boolean mayBeDestructive(Bytes command) {
+        return started.stream().limit(1).allMatch(group -> group.isDestructive(command));
     }
 
     @Override
     public ScheduledBackup add(BackupOrigin origin, Supplier<String> storage) {
+        uploaded.remove(origin.group());
         Spool spool = Spool.open(folderOf(origin.group()), storage, space);
         return new Scheduled(
+                origin.group(),
                 new GroupBackup(origin, settings, store, spool, System::currentTimeMillis));
     }
 
@@ -93,15 +102,25 @@ final class Scheduler implements BackupScheduler {
     @Override
     public void remove(int group) {
         try {
-            DurableFiles.deleteTree(folderOf(group));
+            if (uploaded.remove(group)) {
+                DurableFiles.deleteTree(folderOf(group));
+            } else if (Files.exists(folderOf(group))) {
+                left.adopt(folderOf(group));
+            }
         } catch (IOException e) {
-            LOG.warn("{} cannot be deleted: {}", folderOf(group), e.toString());
+            LOG.warn("{} cannot be removed: {}", folderOf(group), e.toString());
         }
     }
 
     @Override
+    public List<BackupReporter> removed() {
+        return left.all();
+    }
+
+    @Override
     public void close() {
-        logs.shutdownNow();
+        left.close();
+        logs.close();
         snapshots.shutdownNow();
         try {
             snapshots.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
@@ -111,10 +130,31 @@ final class Scheduler implements BackupScheduler {
         store.close();
     }
 
+    private final class Heartbeats implements LogThreads.Source {
+        private final HeartbeatUploader uploader;
+        private long ticks;
+
+        Heartbeats(HeartbeatUploader uploader) {
+            this.uploader = uploader;
+        }
+
+        @Override
+        public boolean takeLogTurn() {
+            return ++ticks % HeartbeatUploader.PERIOD_TICKS == 0;
+        }
+
+        @Override
+        public void uploadLog() {
+            uploader.upload(started.stream().flatMap(each -> each.heartbeat().stream()).toList());
+        }
+    }
+
     private final class Scheduled implements ScheduledBackup {
+        private final int group;
         private final GroupBackup backup;
 
-        Scheduled(GroupBackup backup) {
+        Scheduled(int group, GroupBackup backup) {
+            this.group = group;
             this.backup = backup;
         }
 
@@ -126,6 +166,7 @@ final class Scheduler implements BackupScheduler {
         @Override
         public void start(BackupSubject subject) {
             backup.start(subject);
+            logs.add(backup);
             started.add(backup);
         }
 
@@ -140,9 +181,20 @@ final class Scheduler implements BackupScheduler {
         }
 
         @Override
+        public boolean isResting() {
+            return backup.isResting();
+        }
+
+        @Override
         public void close() {
-            if (started.remove(backup) && overdue.isDone() && !backup.isLogFailing()) {
-                awaitLastUpload();
+            if (started.remove(backup)) {
+                if (overdue.isDone() && !backup.isLogFailing()) {
+                    awaitLastUpload();
+                }
+                logs.remove(backup);
+                if (backup.isUploaded()) {
+                    uploaded.add(group);
+                }
             }
             backup.close();
         }
@@ -150,14 +202,14 @@ final class Scheduler implements BackupScheduler {
         private void awaitLastUpload() {
             Future<?> upload = CompletableFuture.allOf();
             try {
-                upload = logs.submit(backup::uploadLastLog);
+                upload = logs.finish(backup, backup::uploadLastLog);
                 upload.get(CLOSE_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (TimeoutException | ExecutionException | RejectedExecutionException e) {
                 overdue = upload;
                 LOG.warn(
-                        "the last commands are not in the backups; they follow after the next start");
+                        "the last commands are not in the backups yet; they wait on this node's disk");
             }
         }
     }

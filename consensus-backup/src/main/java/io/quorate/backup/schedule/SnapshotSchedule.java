@@ -9,6 +9,7 @@ import io.quorate.backup.archive.SnapshotName;
 import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.runtime.backup.BackupSubject;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides when this replica uploads a snapshot. The node that took the last one comes first, since
@@ -23,6 +26,7 @@ import java.util.SortedMap;
  * others step in if they see no progress in the archive. For one thread.
  */
 final class SnapshotSchedule {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);
     private static final int POLL_TICKS = 60;
     private static final int DUE_POLL_TICKS = 2;
     private static final int SURVEY_TICKS = 3_600;
@@ -49,13 +53,16 @@ final class SnapshotSchedule {
     private final BackupSubject subject;
     private final Frontier frontier;
     private final SnapshotUpload upload;
+    private final Retention retention;
     private final Pause sincePoll = new Pause();
     private final Pause sinceSurvey = new Pause();
     private final Pause sinceProgress = new Pause();
     private final Pause sinceDigest = new Pause();
 
     private List<SnapshotName> names = List.of();
-    private boolean isNewestDamaged;
+    private volatile boolean isNewestDamaged;
+    private volatile Optional<Instant> oldKeyUntil = Optional.empty();
+    private volatile Optional<IOException> refusedDeletion = Optional.empty();
 
     /** A hash of the parts' names at the last poll; empty unless a snapshot was due then. */
     private OptionalInt parts = OptionalInt.empty();
@@ -80,6 +87,28 @@ final class SnapshotSchedule {
         this.subject = subject;
         this.frontier = frontier;
         this.upload = upload;
+        this.retention = new Retention(archive, settings.keepMillis(), settings.intervalMillis());
+    }
+
+    /** Why the last attempt to delete expired objects has failed. Any thread may ask. */
+    Optional<IOException> refusedDeletion() {
+        return refusedDeletion;
+    }
+
+    /** As {@link Retention#expiryOfOthers}. Any thread may ask. */
+    Optional<Instant> oldKeyUntil() {
+        return oldKeyUntil;
+    }
+
+    /**
+     * Whether an idle group needs no further snapshot. After a change of key it needs them until
+     * retention has deleted the old ones. Any thread may ask.
+     */
+    boolean isResting(long needed) {
+        return subject.restsWhenIdle()
+                && frontier.hasSnapshotOf(needed)
+                && !isNewestDamaged
+                && oldKeyUntil.isEmpty();
     }
 
     /**
@@ -99,7 +128,10 @@ final class SnapshotSchedule {
         retryTicks = DUE_POLL_TICKS;
         if (!archive.snapshots().equals(names)
                 || sinceSurvey.isOver(nowMillis, settings.ticks(SURVEY_TICKS))) {
-            survey(nowMillis);
+            SnapshotSurvey survey = survey(nowMillis);
+            if (refusedDeletion.isPresent()) {
+                deleteExpired(survey, nowMillis);
+            }
         }
         requireNotBehind();
         boolean hasNoEffect = false;
@@ -126,7 +158,9 @@ final class SnapshotSchedule {
         if (isDue(nowMillis, needed)) {
             return DUE_POLL_TICKS;
         }
-        return subject.restsWhenIdle() && needed == polled ? SURVEY_TICKS : POLL_TICKS;
+        return subject.restsWhenIdle() && needed == polled && oldKeyUntil.isEmpty()
+                ? SURVEY_TICKS
+                : POLL_TICKS;
     }
 
     private SnapshotSurvey survey(long nowMillis) throws IOException {
@@ -135,6 +169,7 @@ final class SnapshotSchedule {
         names = survey.names();
         Optional<SnapshotName> newest = survey.newest().map(SnapshotIndex::name);
         isNewestDamaged = newest.isPresent() && !newest.get().equals(names.get(names.size() - 1));
+        oldKeyUntil = retention.expiryOfOthers(survey, settings.recipients(), nowMillis);
         frontier.setSnapshot(newest);
         patienceTicks =
                 survey.newest()
@@ -163,10 +198,7 @@ final class SnapshotSchedule {
     }
 
     private boolean isDue(long nowMillis, long needed) {
-        if (needed == 0
-                || (subject.restsWhenIdle()
-                        && frontier.hasSnapshotOf(needed)
-                        && !isNewestDamaged)) {
+        if (needed == 0 || isResting(needed)) {
             return false;
         }
         long ageMillis =
@@ -207,19 +239,29 @@ final class SnapshotSchedule {
 
     /** Returns whether the archive has a new snapshot afterwards. */
     private boolean takeTurn(long nowMillis, long needed) throws IOException, InterruptedException {
-        Retention retention =
-                new Retention(archive, settings.keepMillis(), settings.intervalMillis());
         SnapshotSurvey before = survey(nowMillis);
         // Also first, since a full store takes no snapshot.
-        retention.apply(before, nowMillis);
+        deleteExpired(before, nowMillis);
         try {
             upload.run(survey(nowMillis), needed);
         } finally {
             sincePoll.begin(subject.nowMillis());
         }
-        retention.apply(survey(nowMillis), nowMillis);
+        deleteExpired(survey(nowMillis), nowMillis);
         parts = OptionalInt.empty();
         return !before.names().containsAll(names);
+    }
+
+    private void deleteExpired(SnapshotSurvey survey, long nowMillis) {
+        try {
+            retention.apply(survey, nowMillis);
+            refusedDeletion = Optional.empty();
+        } catch (IOException e) {
+            if (refusedDeletion.isEmpty()) {
+                LOG.warn("expired backups cannot be deleted: {}", e.toString());
+            }
+            refusedDeletion = Optional.of(e);
+        }
     }
 
     /** The digests let a verification compare a replayed state with the one that has run. */

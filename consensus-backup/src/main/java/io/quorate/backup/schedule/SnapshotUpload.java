@@ -117,7 +117,13 @@ final class SnapshotUpload {
         }
         SnapshotIndex index =
                 new SnapshotIndex(
-                        name, lastCommand, origin, subject.engine().name(), state.format(), files);
+                        name,
+                        lastCommand,
+                        origin,
+                        subject.engine().name(),
+                        state.format(),
+                        settings.recipients().fingerprint(),
+                        files);
         requireNoOtherSnapshot();
         archive.put(index);
         return index;

@@ -1,6 +1,7 @@
 package io.quorate.backup.schedule;
 
 import io.quorate.api.Bytes;
+import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.LoggedCommand;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,6 +55,7 @@ final class Spool {
     private final AtomicLong rewoundTo = new AtomicLong(Long.MAX_VALUE);
     private long nextNumber;
     private boolean isClosed;
+    private @Nullable ArchiveId labelled;
 
     /** The position up to which the replica's commands were recorded, or dropped. */
     private long end;
@@ -96,6 +99,18 @@ final class Spool {
             needed = found.get().lastCommand();
         } catch (IOException e) {
             LOG.warn("{} is left out of the backups: {}", path, e.toString());
+        }
+    }
+
+    /** Notes on the disk where the commands belong, for the time after their replica. */
+    synchronized void label(ArchiveId archive) {
+        try {
+            if (!isClosed && !archive.equals(labelled)) {
+                new SpoolLabel(archive, storage.get()).writeIn(folder);
+                labelled = archive;
+            }
+        } catch (IOException e) {
+            LOG.debug("{} gets its label later", folder, e);
         }
     }
 
@@ -250,19 +265,24 @@ final class Spool {
                 .findFirst();
     }
 
-    /** The first commands that it has after a position, without holding up the writer. */
-    Optional<Batch> read(long position) {
+    /**
+     * The first commands that it has after a position, without holding up the writer.
+     *
+     * @param reserve is given their size before they are read, and may wait
+     */
+    Optional<Batch> read(long position, LongConsumer reserve) {
         Extent extent = extentAfter(position).orElse(null);
         if (extent == null) {
             return Optional.empty();
         }
+        reserve.accept(extent.end() - extent.begin());
         try {
             Batch batch = read(extent);
             lastRead = new Extent(extent.file(), batch.last(), extent.end(), extent.end());
             return Optional.of(batch);
         } catch (IOException e) {
             dropIfPresent(extent.file(), e.toString());
-            return read(position);
+            return read(position, reserve);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** The disk space that the {@link Spool}s of a node share. Thread-safe. */
+/** The disk space and the memory that the {@link Spool}s of a node share. Thread-safe. */
 final class SpoolSpace {
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -18,6 +18,7 @@ final class SpoolSpace {
     private final long bytesMax;
     private final LongSupplier spareBytes;
     private final LongSupplier nanoTime;
+    private final BatchMemory memory = new BatchMemory();
     private final AtomicLong used = new AtomicLong();
     private final Set<Spool> spools = new CopyOnWriteArraySet<>();
 
@@ -32,6 +33,10 @@ final class SpoolSpace {
         this.spareBytes = spareBytes;
         this.nanoTime = nanoTime;
         this.nextCheckNanos = nanoTime.getAsLong();
+    }
+
+    BatchMemory memory() {
+        return memory;
     }
 
     void share(Spool spool) {

@@ -6,9 +6,13 @@
  *
  * <ul>
  *   <li>Setup: {@link SchedulerProvider}, {@code BackupSettings}, and the threads of the {@code
- *       Scheduler}.
- *   <li>Limits: {@code SpoolSpace} for the local disk, and {@code UploadPace} for the network.
- *   <li>Progress: {@code Frontier} says how far the archive can be restored.
+ *       Scheduler}, with {@code LogThreads}.
+ *   <li>Removed replicas: {@code LeftSpools} uploads their commands to where a {@code SpoolLabel}
+ *       says.
+ *   <li>Limits: {@code SpoolSpace} for the local disk, {@code BatchMemory} for the heap, and {@code
+ *       UploadPace} for the network.
+ *   <li>Progress: {@code Frontier} says how far the archive can be restored, and {@code
+ *       HeartbeatUploader} records how far the groups have got.
  * </ul>
  */
 @NullMarked

@@ -16,6 +16,7 @@ import io.quorate.api.StateSnapshot;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.Identities;
+import io.quorate.backup.archive.Recipients;
 import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.backup.restore.ArchiveReader;
 import io.quorate.backup.restore.Coverage;
@@ -58,7 +59,7 @@ final class Cluster {
 
     private final Path folder;
     private final String history;
-    private final BackupSettings settings;
+    BackupSettings settings;
 
     Cluster(Path folder, MemoryStore store, String history, Map<String, String> given)
             throws IOException {
@@ -80,6 +81,21 @@ final class Cluster {
         for (int id = 1; id <= 3; id++) {
             nodes.add(new Node(id));
         }
+    }
+
+    /** Nodes encrypt to a new key from their next start on, and restores have only that one. */
+    void replaceKey() throws IOException {
+        Identities.NewKey key = Identities.generate();
+        Files.writeString(folder.resolve("key"), key.identityFile());
+        settings =
+                new BackupSettings(
+                        settings.location(),
+                        Recipients.parse(key.recipient()),
+                        settings.intervalMillis(),
+                        settings.keepMillis(),
+                        settings.logIntervalMillis(),
+                        settings.spoolBytesMax(),
+                        settings.bytesPerSecond());
     }
 
     Node node(int id) {
@@ -235,6 +251,11 @@ final class Cluster {
             isUp = false;
         }
 
+        void restart() {
+            kill();
+            start(log.size());
+        }
+
         void installSnapshot() throws IOException {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             try (StateSnapshot snapshot = journalAt(log.size()).prepareSnapshot()) {
@@ -268,7 +289,9 @@ final class Cluster {
             if (isUp && !isTicking) {
                 isTicking = true;
                 backup.uploadSnapshot();
-                backup.uploadLog();
+                if (backup.takeLogTurn()) {
+                    backup.uploadLog();
+                }
                 isTicking = false;
             }
         }

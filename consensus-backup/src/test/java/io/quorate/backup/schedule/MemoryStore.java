@@ -18,6 +18,9 @@ final class MemoryStore implements ObjectStore {
     volatile boolean isAway;
     boolean isFull;
 
+    /** The objects that it refuses to delete. */
+    Predicate<String> isLocked = name -> false;
+
     /** Whether a put fails although it has stored its object. */
     BooleanSupplier losesAnswer = () -> false;
 
@@ -71,7 +74,10 @@ final class MemoryStore implements ObjectStore {
     public void delete(List<String> names) throws IOException {
         beforeChange.accept(names.get(0));
         requirePresent();
-        names.forEach(objects::remove);
+        names.stream().filter(isLocked.negate()).forEach(objects::remove);
+        if (names.stream().anyMatch(isLocked)) {
+            throw new IOException("an object is locked");
+        }
     }
 
     List<String> namesWith(String part) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -96,5 +97,34 @@ class RetentionTest extends BackupRig {
 
         assertThat(store.namesWith("/snapshots/")).doesNotContain(indexes.get(0));
         assertThat(store.namesWith("/parts/")).containsAll(parts);
+    }
+
+    @Test
+    void aStoreThatDeletesNothingStillGetsSnapshots() throws IOException {
+        Cluster cluster = cluster("interval", "10s", "keep", "20s");
+        store.isLocked = name -> true;
+        cluster.run(100);
+        assertThat(cluster.archive().snapshots()).hasSize(10);
+        assertThat(cluster.node(1).backup.concerns())
+                .singleElement()
+                .asString()
+                .contains("expired backups cannot be deleted: an object is locked");
+
+        store.isLocked = name -> false;
+        cluster.run(10);
+        assertThat(cluster.archive().snapshots()).hasSize(3);
+        assertThat(cluster.node(1).backup.status().problem()).isEmpty();
+    }
+
+    @Test
+    void aLockThatOutlastsTheRetentionOnlyDelaysIt() throws IOException {
+        Cluster cluster = cluster("interval", "10s", "keep", "20s");
+        Map<String, Long> written = new HashMap<>();
+        store.beforeChange = name -> written.putIfAbsent(name, cluster.nowMillis);
+        store.isLocked = name -> written.getOrDefault(name, 0L) > cluster.nowMillis - 50_000;
+        cluster.run(200);
+
+        assertThat(store.namesWith("/log/")).hasSizeBetween(49, 80);
+        assertThat(cluster.verify().isIntact()).isTrue();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.runtime.backup;
 
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Internal: runs the scheduled backups of a node's groups, on threads that they share. */
@@ -12,8 +13,14 @@ public interface BackupScheduler extends AutoCloseable {
      */
     ScheduledBackup add(BackupOrigin origin, Supplier<String> storage);
 
-    /** Deletes the local files of a group that is closed, and is removed from the node. */
+    /**
+     * Removes a closed group from the node. Its local files stay until the store has their
+     * commands.
+     */
     void remove(int group);
+
+    /** The removed groups whose commands still wait for the store. Does not block. */
+    List<BackupReporter> removed();
 
     /** Call it after the groups' backups are closed. */
     @Override

@@ -1,15 +1,12 @@
 package io.quorate.runtime.backup;
 
-import io.quorate.api.BackupStatus;
 import io.quorate.api.Bytes;
-import io.quorate.api.Concern;
 import io.quorate.api.StateMachine;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
 /** Internal: one replica's part in the scheduled backups of its group. Thread-safe. */
-public interface ScheduledBackup extends AutoCloseable {
+public interface ScheduledBackup extends BackupReporter, AutoCloseable {
 
     /**
      * Wraps the replica's state machine, so that what it applies is recorded. Call it once. Any
@@ -21,12 +18,6 @@ public interface ScheduledBackup extends AutoCloseable {
 
     /** Begins to upload. */
     void start(BackupSubject subject);
-
-    /** Does not block. */
-    BackupStatus status();
-
-    /** Does not block. */
-    List<Concern> concerns();
 
     /** Tries for a moment to upload the last commands. Call it after the engine has stopped. */
     @Override

@@ -13,7 +13,7 @@
  *   <li>After a lost quorum: {@link SalvageReplay} builds a state in a {@link SalvageTarget} from
  *       {@link SurvivingLogs}, up to a {@link RestorePoint}.
  *   <li>What the module {@code consensus-backup} implements: {@link BackupSchedulerProvider},
- *       {@link BackupScheduler}, {@link ScheduledBackup}.
+ *       {@link BackupScheduler}, {@link ScheduledBackup}, {@link BackupReporter}.
  * </ul>
  */
 @NullMarked

@@ -159,6 +159,7 @@ final class HostedReplicas implements LocalReplicas {
                         foundEmpty(namespace);
                     }
                     createFolder(namespace);
+                    uploads.delete(group);
                 });
     }
 
@@ -314,6 +315,7 @@ final class HostedReplicas implements LocalReplicas {
     private void keep(int group) throws IOException {
         ReplicaFolder folder = ReplicaFolder.of(config, group);
         stop(group);
+        opener.backups().removeSpool(group);
         DurableFiles.move(folder.path(), folder.kept().path());
         kept.add(group);
         forget(group);
@@ -326,6 +328,7 @@ final class HostedReplicas implements LocalReplicas {
 
     private void discard(int group) throws IOException {
         stop(group);
+        opener.backups().removeSpool(group);
         node.remove(group);
 
         ReplicaFolder.of(config, group).discard();
@@ -333,7 +336,6 @@ final class HostedReplicas implements LocalReplicas {
     }
 
     private void forget(int group) {
-        opener.backups().removeSpool(group);
         folders.remove(group);
         ended.remove(group);
         failures.remove(group);

@@ -37,6 +37,7 @@ public final class ObjectParsers {
                                         BackupOrigin.ofServer(new ClusterId("c"), NodeId.of(1)),
                                         "raft",
                                         "files",
+                                        "0123456789abcdef",
                                         List.of(new SnapshotIndex.File("a b", "id", List.of(part))))
                                 .encode(ID),
                         StandardCharsets.UTF_8);

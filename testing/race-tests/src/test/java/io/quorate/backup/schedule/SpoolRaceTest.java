@@ -34,7 +34,8 @@ class SpoolRaceTest {
                         concurrently(
                                 () ->
                                         check(
-                                                spool.read(0).orElseThrow().after() == 0,
+                                                spool.read(0, bytes -> {}).orElseThrow().after()
+                                                        == 0,
                                                 "there is no gap"),
                                 () -> spool.append(1, List.of(command(2))));
                         boolean hasDropped = spool.dropReason().isPresent();
