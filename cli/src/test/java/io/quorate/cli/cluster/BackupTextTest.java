@@ -64,4 +64,15 @@ class BackupTextTest {
                         "backups are not set up at node 4",
                         "the store, keep or recipients of backups differ: nodes 1, 2 / node 3");
     }
+
+    @Test
+    void aNamespaceCountsThoughTheNodeThatKnowsMostHasNoReplicaOfIt() {
+        StatusReply.Builder holder = node(2, 40, 180_000);
+        holder.getBackupBuilder().setFurtherAgeMillis(180_000).setOldKeyMillis(9_000_000);
+
+        assertThat(lines(node(1, 50, 0), holder))
+                .containsExactly(
+                        "backups reach position 50, 3 min behind; last snapshot 2 h ago",
+                        "keep any earlier key of the backups until this note is gone, within about 3 h");
+    }
 }

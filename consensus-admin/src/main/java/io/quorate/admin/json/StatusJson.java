@@ -109,7 +109,8 @@ public final class StatusJson {
                         "snapshotAgeMillis",
                         orNull(backup.hasSnapshotAgeMillis(), backup.getSnapshotAgeMillis()))
                 .put("spoolBytes", backup.getSpoolBytes())
-                .put("problem", backup.getProblem().isEmpty() ? null : backup.getProblem());
+                .put("problem", backup.getProblem().isEmpty() ? null : backup.getProblem())
+                .put("oldKeyMillis", orNull(backup.hasOldKeyMillis(), backup.getOldKeyMillis()));
     }
 
     static List<Json> concerns(List<Concern> concerns) {

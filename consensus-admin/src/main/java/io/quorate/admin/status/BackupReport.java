@@ -36,6 +36,9 @@ public final class BackupReport {
         backup.snapshotTime()
                 .map(time -> Math.max(0, Duration.between(time, now).toMillis()))
                 .ifPresent(progress::setSnapshotAgeMillis);
+        backup.oldKeyUntil()
+                .map(time -> Math.max(0, Duration.between(now, time).toMillis()))
+                .ifPresent(progress::setOldKeyMillis);
         for (ConcernStatus.Builder concern : status.getConcernsBuilderList()) {
             if (concern.getKind().equals(CONCERN)) {
                 concern.setProblem(without(location, concern.getProblem()))

@@ -2,6 +2,7 @@ package io.quorate.admin.status;
 
 import io.quorate.kv.v1.BackupProgress;
 import io.quorate.kv.v1.StatusReply;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,8 +16,10 @@ import java.util.stream.Collectors;
 /**
  * The scheduled backups of a cluster, from the statuses of its nodes.
  *
- * @param progress that of the node that knows the backups to reach furthest
- * @param notes the failures that are no concerns yet, and the nodes that differ, as clauses
+ * @param progress that of the node that knows the backups to reach furthest, with the age of the
+ *     worst namespace at any node
+ * @param notes the failures that are no concerns yet, the nodes that differ, and the need for an
+ *     earlier key, as clauses
  */
 public record BackupSummary(BackupProgress progress, List<String> notes) {
 
@@ -33,10 +36,33 @@ public record BackupSummary(BackupProgress progress, List<String> notes) {
                 .filter(StatusReply::hasBackup)
                 .map(StatusReply::getBackup)
                 .max(KNOWLEDGE)
-                .map(best -> new BackupSummary(best, notes(nodes)));
+                .map(best -> withWorstNamespace(best, nodes))
+                .map(progress -> new BackupSummary(progress, notes(nodes, progress)));
     }
 
-    private static List<String> notes(List<StatusReply> nodes) {
+    /** No node need hold all namespaces. */
+    private static BackupProgress withWorstNamespace(BackupProgress best, List<StatusReply> nodes) {
+        BackupProgress.Builder worst = best.toBuilder();
+        for (StatusReply node : nodes) {
+            BackupProgress other = node.getBackup();
+            worst.setAgeMillis(Math.max(worst.getAgeMillis(), other.getFurtherAgeMillis()));
+            if (other.hasOldKeyMillis()) {
+                worst.setOldKeyMillis(Math.max(worst.getOldKeyMillis(), other.getOldKeyMillis()));
+            }
+        }
+        return worst.build();
+    }
+
+    private static String oldKeyNote(Duration left) {
+        long hours = left.toHours() + 1;
+        return "keep any earlier key of the backups until this note is gone"
+                + (left.isZero()
+                        ? ""
+                        : ", within about "
+                                + (hours > 48 ? (left.toDays() + 1) + " days" : hours + " h"));
+    }
+
+    private static List<String> notes(List<StatusReply> nodes, BackupProgress progress) {
         List<String> notes = new ArrayList<>();
         named(nodes, BackupSummary::newProblem)
                 .forEach((problem, names) -> notes.add("at " + names + ", " + problem));
@@ -47,6 +73,9 @@ public record BackupSummary(BackupProgress progress, List<String> notes) {
             notes.add(
                     "the store, keep or recipients of backups differ: "
                             + String.join(" / ", alike));
+        }
+        if (progress.hasOldKeyMillis()) {
+            notes.add(oldKeyNote(Duration.ofMillis(progress.getOldKeyMillis())));
         }
         return List.copyOf(notes);
     }

@@ -40,13 +40,17 @@ public final class BackupService implements NodeService, StatusPart {
 
     @Override
     public void addTo(StatusReply.Builder status) {
-        backups.concernOfFurther().ifPresent(concern -> StatusNotes.concern(status, concern));
+        FurtherBackups further = backups.further();
+        further.concernAt(engine.status().node().value())
+                .ifPresent(concern -> StatusNotes.concern(status, concern));
         backups.backup()
                 .ifPresent(
                         backup -> {
                             backup.concerns()
                                     .forEach(concern -> StatusNotes.concern(status, concern));
-                            BackupReport.addTo(status, backup.status(), Instant.now());
+                            BackupReport.addTo(
+                                    status, further.worstWith(backup.status()), Instant.now());
+                            status.getBackupBuilder().setFurtherAgeMillis(further.age().toMillis());
                         });
     }
 }

@@ -24,9 +24,9 @@ public final class BackupValues {
                                                 BackupConfig.given(config.values())));
     }
 
-    /** Empty without backups. */
+    /** For {@code default}, the worst of the node's namespaces. Empty without backups. */
     public Optional<BackupStatus> status() {
-        return backups.backup().map(ScheduledBackup::status);
+        return backups.backup().map(ScheduledBackup::status).map(backups.further()::worstWith);
     }
 
     /** The time between two snapshots; NaN without backups. */

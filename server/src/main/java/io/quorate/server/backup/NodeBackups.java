@@ -2,7 +2,6 @@ package io.quorate.server.backup;
 
 import io.quorate.admin.v1.Namespace;
 import io.quorate.api.Bytes;
-import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.DurableFiles;
@@ -11,6 +10,7 @@ import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.BackupReporter;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.LinkedSnapshot;
@@ -23,6 +23,7 @@ import io.quorate.server.digest.Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -87,33 +88,17 @@ public final class NodeBackups implements AutoCloseable {
         return added;
     }
 
-    /**
-     * One concern for all further namespaces. It names none, since any client of the node may read
-     * it.
-     */
-    Optional<Concern> concernOfFurther() {
-        long count =
-                further.stream()
-                        .flatMap(each -> each.backup().stream())
-                        .filter(each -> !each.concerns().isEmpty())
-                        .count();
-        return count == 0
-                ? Optional.empty()
-                : Optional.of(
-                        new Concern(
-                                "backup",
-                                "at node "
-                                        + config.self()
-                                        + ", the backups of "
-                                        + (count == 1
-                                                ? "a further namespace"
-                                                : count + " further namespaces")
-                                        + " fail or lag",
-                                "the node's log and the status of each namespace say why",
-                                "quorate cluster status --namespace NAME"));
+    /** For {@code default}, the node's other replicas, also removed ones; else none. */
+    FurtherBackups further() {
+        List<BackupReporter> groups = new ArrayList<>();
+        further.forEach(each -> each.backup().ifPresent(groups::add));
+        if (namespace.isEmpty()) {
+            scheduler.map(BackupScheduler::removed).ifPresent(groups::addAll);
+        }
+        return new FurtherBackups(groups);
     }
 
-    /** Deletes the spool of a further namespace whose replica leaves this node. */
+    /** Has the spool of a stopped replica that leaves this node uploaded, and then deleted. */
     public void removeSpool(int group) {
         scheduler.ifPresent(shared -> shared.remove(group));
     }
