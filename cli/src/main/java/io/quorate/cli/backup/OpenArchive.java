@@ -4,6 +4,7 @@ import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.Identities;
 import io.quorate.backup.archive.SnapshotSurvey;
 import io.quorate.backup.restore.ArchiveReader;
+import io.quorate.backup.restore.Reach;
 import io.quorate.backup.restore.StateRestore;
 import io.quorate.backup.restore.Verifier;
 import io.quorate.cli.command.UsageException;
@@ -65,11 +66,13 @@ public final class OpenArchive implements AutoCloseable {
                 result = restore.save(state.machine(), file);
             }
         }
-        if (result.isLatest() && point instanceof RestorePoint.Time) {
-            progress.onDamage(
-                    "the backups end at %s, before %s; any writes in between are lost"
-                            .formatted(Instant.ofEpochMilli(result.timeMillis()), point));
-        }
+        String subject =
+                NamespaceArchive.of(reader.archive().id())
+                        .map(each -> "namespace " + each.name())
+                        .orElse("the cluster");
+        Reach.of(reader.archive(), result, point)
+                .warning(subject, point)
+                .ifPresent(progress::onDamage);
         return result;
     }
 

@@ -48,6 +48,11 @@ abstract class ArchiveCommand extends BaseCommand {
         return store.archive(options.of().isEmpty() ? own : options.of(), group(), namespace());
     }
 
+    /** The names of the namespaces whose backups lie beside those of {@code default}. */
+    static List<String> namespacesBeside(BackupStore store, Archive archive) throws IOException {
+        return store.namespaces(archive.id() + "_");
+    }
+
     final Optional<String> namespace() {
         return parent.endpoints().namespace();
     }

@@ -55,9 +55,11 @@ final class BackupFetchCommand extends ArchiveCommand {
         String location = words.size() > 1 ? words.get(0) : null;
         Path file = Path.of(words.get(words.size() - 1));
         StateRestore.Result result;
+        List<String> leftOut;
         try (BackupStore store = store(location);
                 BackupOutput output = new BackupOutput(file, out());
                 OpenArchive open = options.open(archiveIn(store, location), err())) {
+            leftOut = namespacesBeside(store, open.reader().archive());
             result = open.save(point, output);
         }
         BackupOrigin origin = result.snapshot().origin();
@@ -67,7 +69,8 @@ final class BackupFetchCommand extends ArchiveCommand {
                         .put("cluster", origin.cluster())
                         .put("position", result.position())
                         .put("timeMillis", result.timeMillis())
-                        .put("application", origin.isApplication());
+                        .put("application", origin.isApplication())
+                        .put("leftOut", leftOut);
         String text =
                 "saved %s as of position %s, of %s, in %s"
                         .formatted(
@@ -76,6 +79,7 @@ final class BackupFetchCommand extends ArchiveCommand {
                                 Instant.ofEpochMilli(result.timeMillis()),
                                 file);
         (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json : text);
+        ClusterBackupCommand.warnOfLack(err(), leftOut);
         return ExitCode.DONE;
     }
 }

@@ -2,21 +2,19 @@ package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
 import io.quorate.backup.archive.Archive;
-import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.Sha256;
-import io.quorate.backup.archive.SnapshotSurvey;
-import io.quorate.backup.restore.Coverage;
 import io.quorate.backup.restore.Verifier;
 import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.BackupInput;
 import io.quorate.cli.backup.BackupStore;
-import io.quorate.cli.backup.OpenArchive;
 import io.quorate.cli.backup.RestorePointConverter;
 import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.backup.ScratchState;
+import io.quorate.cli.backup.Verification;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
@@ -24,6 +22,7 @@ import io.quorate.runtime.backup.RestorePoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +37,7 @@ import picocli.CommandLine.Parameters;
             "Proves that scheduled backups can be restored. It exits with 1, and names each object that is missing, cut or changed, and each gap.",
             "It reads every object, restores the oldest snapshot into a scratch folder, and replays the log. On the way it compares"
                     + " the digest of that state with each later snapshot, and with digests of the running cluster.",
+            "It covers every namespace of the cluster, unless --namespace names one.",
             "An application's objects are checked, but its commands are not applied. A file of 'quorate cluster backup' can be verified too."
         },
         footer = {
@@ -59,7 +59,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
             paramLabel = "POINT",
             converter = RestorePointConverter.class,
             description =
-                    "Only what is needed from this time or position on; 'latest' begins at the newest snapshot.")
+                    "Only what is needed from this time or position on; 'latest' begins at the newest snapshot. A position holds only for default, or the one --namespace.")
     private @Nullable RestorePoint since;
 
     @Override
@@ -74,12 +74,18 @@ final class BackupVerifyCommand extends ArchiveCommand {
         }
         try (BackupStore store = store(location)) {
             Archive archive = archiveIn(store, location);
-            Verifier.Report report;
-            try (OpenArchive open = options.open(archive, err())) {
-                report = open.verify(Optional.ofNullable(since));
-            }
-            print(archive.id(), report, Coverage.of(archive, SnapshotSurvey.of(archive)).ranges());
-            return report.isIntact() ? ExitCode.DONE : ExitCode.FAILED;
+            Verification verification =
+                    new Verification(options, Optional.ofNullable(since), err());
+            boolean isNarrowed =
+                    namespace().isPresent() || GivenOptions.of(spec).has(Uses.NAMESPACE);
+            List<Verification.Result> results =
+                    isNarrowed
+                            ? List.of(verification.of(archive))
+                            : verification.ofCluster(archive);
+            List<String> leftOut = new ArrayList<>(namespacesBeside(store, archive));
+            results.forEach(result -> leftOut.remove(result.namespace()));
+            report(json(results, leftOut), () -> print(results, leftOut));
+            return faulty(results).isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
         }
     }
 
@@ -120,26 +126,81 @@ final class BackupVerifyCommand extends ArchiveCommand {
         }
     }
 
-    private void print(ArchiveId id, Verifier.Report report, List<Coverage.Range> ranges) {
+    private static List<String> faulty(List<Verification.Result> results) {
+        return results.stream()
+                .filter(result -> !result.report().isIntact())
+                .map(Verification.Result::namespace)
+                .toList();
+    }
+
+    /** The first archive, with the verdict on all, and the others within it. */
+    private static Json json(List<Verification.Result> results, List<String> leftOut) {
+        return json(results.get(0), faulty(results).isEmpty())
+                .put(
+                        "namespaces",
+                        results.stream()
+                                .skip(1)
+                                .map(
+                                        each ->
+                                                json(each, each.report().isIntact())
+                                                        .put("name", each.namespace()))
+                                .toList())
+                .put("leftOut", leftOut);
+    }
+
+    private static Json json(Verification.Result result, boolean isIntact) {
+        Verifier.Report report = result.report();
         Json json =
                 new Json()
-                        .put("of", id.toString())
-                        .put("intact", report.isIntact())
+                        .put("of", result.id().toString())
+                        .put("intact", isIntact)
                         .put("snapshots", report.snapshots())
                         .put("logObjects", report.logObjects())
                         .put("digestsCompared", report.digestsCompared())
-                        .put("ranges", ranges.stream().map(BackupListCommand::json).toList())
+                        .put(
+                                "ranges",
+                                result.ranges().stream().map(BackupListCommand::json).toList())
                         .put("gaps", report.gaps())
                         .put("problems", report.problems());
         report.digest()
                 .ifPresent(digest -> json.put("position", report.position()).put("digest", digest));
-        report(json, () -> printText(id, report, ranges));
+        return json;
     }
 
-    private void printText(ArchiveId id, Verifier.Report report, List<Coverage.Range> ranges) {
+    private void print(List<Verification.Result> results, List<String> leftOut) {
+        if (results.size() == 1) {
+            print(results.get(0));
+        } else {
+            for (Verification.Result result : results) {
+                out().println("namespace " + result.namespace());
+                print(result);
+                out().println();
+            }
+        }
+        if (!leftOut.isEmpty()) {
+            out().println(
+                            "left out, as deleted or not asked for; --namespace verifies each: "
+                                    + String.join(", ", leftOut));
+        }
+        List<String> faulty = faulty(results);
+        if (faulty.isEmpty()) {
+            out().println("intact");
+        } else if (results.size() > 1) {
+            out().printf(
+                            "FAILED for %s of %s namespaces: %s%n",
+                            faulty.size(), results.size(), String.join(", ", faulty));
+        }
+    }
+
+    private void print(Verification.Result result) {
+        Verifier.Report report = result.report();
+        if (report.isIntact() && report.snapshots() == 0) {
+            out().println("it was never written, and needs no backup");
+            return;
+        }
         out().printf(
                         "%s: read %s and %s, and compared %s%n",
-                        id,
+                        result.id(),
                         Amount.of(report.snapshots(), "snapshots"),
                         Amount.of(report.logObjects(), "log objects"),
                         Amount.of(report.digestsCompared(), "digests"));
@@ -150,8 +211,10 @@ final class BackupVerifyCommand extends ArchiveCommand {
                                                 "the state at position %s has the digest %s%n",
                                                 report.position(), digest));
         if (report.problems().isEmpty()) {
-            ranges.forEach(range -> out().println(BackupListCommand.text(range)));
-            out().println(report.isIntact() ? "intact" : "INCOMPLETE:");
+            result.ranges().forEach(range -> out().println(BackupListCommand.text(range)));
+            if (!report.isIntact()) {
+                out().println("INCOMPLETE:");
+            }
         } else {
             out().println("DAMAGED; what lies before a damaged object can still be restored:");
             report.problems().forEach(problem -> out().println("  " + problem));

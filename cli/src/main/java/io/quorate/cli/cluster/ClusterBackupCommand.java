@@ -10,6 +10,7 @@ import io.quorate.cli.command.Warning;
 import io.quorate.cli.namespace.FurtherNamespaces;
 import io.quorate.runtime.backup.BackupInfo;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -72,13 +73,17 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
         (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json(file, info) : text);
         List<String> lacking =
                 namespace.isEmpty() ? new FurtherNamespaces(endpoints(), err()).names() : List.of();
-        if (!lacking.isEmpty()) {
-            Warning.print(
-                    err(),
-                    "this backup lacks the further namespaces; save each by --namespace: "
-                            + String.join(", ", lacking));
-        }
+        warnOfLack(err(), lacking);
         return ExitCode.DONE;
+    }
+
+    static void warnOfLack(PrintWriter err, List<String> namespaces) {
+        if (!namespaces.isEmpty()) {
+            Warning.print(
+                    err,
+                    "this backup lacks the further namespaces; save each by --namespace: "
+                            + String.join(", ", namespaces));
+        }
     }
 
     static Json json(Path file, BackupInfo info) {

@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 import static io.quorate.cli.cluster.FolderCluster.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.support.DurableFiles;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.SnapshotName;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,5 +151,75 @@ class NamespaceBackupsTest {
                         "cluster salvage DIR/saved.backup --config DIR/node-1.toml --set kv.store=rocksdb --namespace before --node 2 --yes"));
         assertThat(Files.readString(directory.resolve("saved.backup"), StandardCharsets.ISO_8859_1))
                 .contains("second", "later");
+    }
+
+    private Path archiveOf(String namespace) throws IOException {
+        return ArchiveId.allIn(new FolderStore(Path.of(store))).stream()
+                .filter(id -> id.history().contains("_" + namespace + "_"))
+                .map(id -> Path.of(store, id.toString()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void awaitStatus(String text) {
+        TestNodes.await(() -> online("cluster status").out().contains(text));
+    }
+
+    @Test
+    void oneDamagedNamespaceShowsInTheStatusAndFailsTheVerification() throws IOException {
+        store = directory.resolve("backups").toString();
+        key = directory.resolve("backup.key").toString();
+        String recipient = succeeded(offline("cluster backup keygen KEY")).out().strip();
+        try (GrowingCluster cluster =
+                GrowingCluster.start(
+                        directory,
+                        "raft",
+                        "backup.folder=" + store,
+                        "backup.recipients=" + recipient,
+                        "backup.log_interval=20ms",
+                        "backup.interval=1h")) {
+            endpoints = cluster.endpoints();
+            succeeded(online("namespace create unwritten"));
+            succeeded(online("namespace create shop --replicas 1"));
+            put("shop", "first");
+            awaitSnapshot(0);
+            awaitStatus("up to date");
+
+            Path log = archiveOf("shop").resolve("log");
+            DurableFiles.deleteTree(log);
+            Files.createFile(log);
+            put("shop", "second");
+            awaitStatus("a further namespace fail or lag");
+            assertThat(online("cluster status").out()).contains(" behind; last snapshot");
+            Files.delete(log);
+            awaitStatus("up to date");
+        }
+        String verify = "cluster backup verify STORE --identity KEY";
+        assertThat(succeeded(offline(verify)).out())
+                .contains("namespace shop", "namespace unwritten", "intact");
+        assertThat(
+                        succeeded(
+                                        offline(
+                                                "cluster backup fetch STORE DIR/file --at latest --identity KEY"))
+                                .err())
+                .contains("lacks", "shop");
+
+        try (Stream<Path> parts = Files.list(archiveOf("shop").resolve("parts"))) {
+            for (Path part : parts.toList()) {
+                Files.write(part, new byte[(int) Files.size(part)]);
+            }
+        }
+        Cli damaged = offline(verify);
+        assertThat(damaged.exit()).isEqualTo(1);
+        assertThat(damaged.out())
+                .contains("was changed", "1 of 3 namespaces: shop")
+                .doesNotContain("intact");
+        assertThat(offline(verify + " --json").json().get("intact")).isEqualTo(false);
+        assertThat(succeeded(offline(verify + " --namespace default")).out())
+                .contains("verifies each: shop");
+
+        DurableFiles.deleteTree(archiveOf("shop"));
+        assertThat(offline(verify).out())
+                .contains("though the namespace was written", "1 of 3 namespaces: shop");
     }
 }
