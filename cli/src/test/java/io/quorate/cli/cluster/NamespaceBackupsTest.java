@@ -179,7 +179,7 @@ class NamespaceBackupsTest {
                         "backup.log_interval=20ms",
                         "backup.interval=1h")) {
             endpoints = cluster.endpoints();
-            succeeded(online("namespace create unwritten"));
+            succeeded(online("namespace create jobs"));
             succeeded(online("namespace create shop --replicas 1"));
             put("shop", "first");
             awaitSnapshot(0);
@@ -194,9 +194,9 @@ class NamespaceBackupsTest {
             Files.delete(log);
             awaitStatus("up to date");
         }
-        String verify = "cluster backup verify STORE --identity KEY";
+        String verify = "cluster backup verify STORE --identity KEY --since latest";
         assertThat(succeeded(offline(verify)).out())
-                .contains("namespace shop", "namespace unwritten", "intact");
+                .contains("namespace shop", "namespace jobs", "intact");
         assertThat(
                         succeeded(
                                         offline(

@@ -38,8 +38,7 @@ public final class RestoredCatalog {
 
     public RestoredCatalog(
             NamespaceCatalog old, ClusterId cluster, List<Config.MemberConfig> members) {
-        NamespaceCatalog.Builder kept =
-                old.toBuilder().clearDrained().clearUnconfirmed();
+        NamespaceCatalog.Builder kept = old.toBuilder().clearDrained().clearUnconfirmed();
         old.getNamespacesList().stream()
                 .filter(Namespace::getEnding)
                 .forEach(each -> Tombstones.delete(kept, each.getId()));
