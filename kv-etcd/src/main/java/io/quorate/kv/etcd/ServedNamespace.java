@@ -80,7 +80,7 @@ final class ServedNamespace extends StoreFrontEnd implements NamespaceFrontEnd, 
      * their watches after that error, and resume them after a stop.
      */
     private EtcdException asStopIfLeft(EtcdException error) {
-        if (!error.getMessage().equals(EtcdException.noLeader().getMessage())) {
+        if (!error.isNoLeader()) {
             return error;
         }
         ServingState state = context.node().orElseThrow().servingState();
