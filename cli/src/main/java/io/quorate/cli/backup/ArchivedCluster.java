@@ -1,6 +1,6 @@
 package io.quorate.cli.backup;
 
-import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.Heartbeat;
 import io.quorate.backup.archive.LogName;
@@ -46,7 +46,7 @@ public final class ArchivedCluster {
     }
 
     public BackupFile backup() {
-        return first.backup().orElseThrow();
+        return first.backup();
     }
 
     public Reach reach() {
@@ -55,7 +55,8 @@ public final class ArchivedCluster {
 
     /** Rebuilds a server's further namespaces on demand. */
     public NamespaceState.Source namespaces() throws IOException {
-        ClusterArchives archives = new ClusterArchives(ofDefault, CatalogInBackup.read(backup()));
+        NamespaceCatalog catalog = CatalogInBackup.read(backup());
+        ClusterArchives archives = new ClusterArchives(ofDefault, catalog);
         RestorePoint point = asked instanceof RestorePoint.Position ? endOfFirst() : asked;
         for (Archive archive : archives.unlisted()) {
             if (hasSnapshotBy(archive, point)) {
@@ -66,10 +67,11 @@ public final class ArchivedCluster {
             }
         }
         return saved -> {
-            Optional<Archive> archive = archives.archiveOf(saved);
-            return archive.isPresent()
-                    ? Optional.of(stateIn(archive.get(), saved, point))
-                    : withoutArchive(archives.placeOf(saved), saved, point);
+            Archive archive = archives.placeOf(saved);
+            boolean hasServed = saved.getReady() && saved.getGroup() > catalog.getRestoredGroups();
+            return hasServed || hasSnapshotBy(archive, point)
+                    ? Optional.of(rebuild(archive, point))
+                    : Optional.empty();
         };
     }
 
@@ -78,86 +80,34 @@ public final class ArchivedCluster {
      * stood there.
      */
     private RestorePoint endOfFirst() throws IOException {
-        Optional<LogName> next = logAfter(ofDefault, first.position());
+        List<LogName> next = new ArrayList<>();
+        ofDefault.listLog(
+                first.position() + 1,
+                name -> {
+                    next.add(name);
+                    return false;
+                });
         if (next.isEmpty()) {
             return RestorePoint.LATEST;
         }
-        long millis =
-                timeAfter(ofDefault, next.get(), first.position())
-                        .orElse(backup().info().timeMillis() + 1);
-        return new RestorePoint.Time(Instant.ofEpochMilli(millis - 1));
-    }
-
-    private static Optional<LogName> logAfter(Archive archive, long position) throws IOException {
-        List<LogName> names = new ArrayList<>();
-        archive.listLog(position + 1, name -> !names.add(name));
-        return names.stream().findFirst();
-    }
-
-    /** The time of the command that follows a position; empty unless the object has it intact. */
-    private Optional<Long> timeAfter(Archive archive, LogName object, long position)
-            throws IOException {
         List<LoggedCommand> commands = new ArrayList<>();
-        if (object.continues(position)) {
-            try (OpenArchive open = options.open(archive, err)) {
-                open.reader().readAll(List.of(object), read -> commands.addAll(read.commands()));
+        if (next.get(0).continues(first.position())) {
+            try (OpenArchive open = options.open(ofDefault, err)) {
+                open.reader().readAll(next, object -> commands.addAll(object.commands()));
             }
         }
-        return commands.stream()
-                .filter(each -> each.position() > position)
-                .map(LoggedCommand::timeMillis)
-                .findFirst();
+        long millis =
+                commands.stream()
+                        .filter(each -> each.position() > first.position())
+                        .map(each -> each.timeMillis() - 1)
+                        .findFirst()
+                        .orElse(backup().info().timeMillis());
+        return new RestorePoint.Time(Instant.ofEpochMilli(millis));
     }
 
     private static boolean hasSnapshotBy(Archive archive, RestorePoint point) throws IOException {
         return archive.snapshots().stream()
                 .anyMatch(name -> point.includes(name.position(), name.timeMillis()));
-    }
-
-    private NamespaceState stateIn(Archive archive, Namespace saved, RestorePoint point)
-            throws IOException {
-        if (point instanceof RestorePoint.Time time
-                && !hasSnapshotBy(archive, point)
-                && isFirstWrittenAfter(archive, time)) {
-            return empty(saved.getEngine(), new Reach(Reach.Verdict.COMPLETE, time.last()));
-        }
-        return rebuild(archive, point);
-    }
-
-    private boolean isFirstWrittenAfter(Archive archive, RestorePoint.Time time)
-            throws IOException {
-        Optional<LogName> oldest = logAfter(archive, 0);
-        return oldest.isPresent()
-                && timeAfter(archive, oldest.get(), 0)
-                        .filter(millis -> millis > time.last().toEpochMilli())
-                        .isPresent();
-    }
-
-    /**
-     * A namespace begins empty only if it is known to have been so: it would lack its users too.
-     */
-    private Optional<NamespaceState> withoutArchive(
-            Archive place, Namespace saved, RestorePoint point) throws IOException {
-        String subject = "namespace " + saved.getName();
-        Optional<Heartbeat> last = Heartbeat.lastOf(place);
-        if (last.isEmpty()) {
-            Warning.print(
-                    err,
-                    "the store has no sign of "
-                            + subject
-                            + ": it was never written, or its backups are lost");
-            return Optional.empty();
-        }
-        if (last.get().position() > 0) {
-            throw new IOException("it was written, but the store lacks " + place.id());
-        }
-        Reach reach = Reach.ofEnd(0, 0, last, point);
-        reach.warning(subject, point).ifPresent(text -> Warning.print(err, text));
-        return Optional.of(empty(last.get().engine(), reach));
-    }
-
-    private static NamespaceState empty(String engine, Reach reach) {
-        return new NamespaceState(Optional.empty(), false, engine, reach);
     }
 
     private NamespaceState rebuild(Archive archive, RestorePoint point) throws IOException {
@@ -175,9 +125,6 @@ public final class ArchivedCluster {
                         .map(Heartbeat::engine)
                         .orElse(result.snapshot().engine());
         return new NamespaceState(
-                Optional.of(BackupInput.open(file, err)),
-                true,
-                engine,
-                Reach.of(archive, result, point));
+                BackupInput.open(file, err), true, engine, Reach.of(archive, result, point));
     }
 }

@@ -8,13 +8,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a restore has found of a further namespace.
+ * What a restore has found of a namespace.
  *
- * @param backup empty if the namespace was never written
- * @param isTemporary whether that file may be deleted
+ * @param isTemporary whether the file may be deleted
  */
-public record NamespaceState(
-        Optional<BackupFile> backup, boolean isTemporary, String engine, Reach reach) {
+public record NamespaceState(BackupFile backup, boolean isTemporary, String engine, Reach reach) {
 
     /** Finds the states of a saved cluster's namespaces. */
     public interface Source {
@@ -25,10 +23,10 @@ public record NamespaceState(
     public static NamespaceState inFile(Path file) throws IOException {
         BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}));
         return new NamespaceState(
-                Optional.of(backup), false, backup.info().engine(), Reach.ofFile(backup.info()));
+                backup, false, backup.info().engine(), Reach.ofFile(backup.info()));
     }
 
     public long position() {
-        return backup.map(file -> file.info().position()).orElse(0L);
+        return backup.info().position();
     }
 }

@@ -51,7 +51,7 @@ public record RestorePlan(
                 int founder = catalog.bringBack(saved, state.engine(), state.backup()).getFounder();
                 if (state.isTemporary()
                         && here.stream().noneMatch(node -> node.self().value() == founder)) {
-                    Files.delete(state.backup().orElseThrow().path());
+                    Files.delete(state.backup().path());
                 }
             }
         }
@@ -68,7 +68,7 @@ public record RestorePlan(
         for (Namespace entry : catalog.getNamespacesList()) {
             if (entry.getFounder() == node.value()) {
                 stateOf(entry)
-                        .flatMap(NamespaceState::backup)
+                        .map(NamespaceState::backup)
                         .ifPresent(file -> files.put(entry.getGroup(), file.path()));
             }
         }

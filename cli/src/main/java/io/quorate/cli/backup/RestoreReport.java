@@ -18,11 +18,11 @@ public record RestoreReport(RestorePlan plan) {
     }
 
     private static String line(Namespace entry, NamespaceState state) {
-        return "namespace %s %s (%s; %s on %s %s)"
+        return "namespace %s %s (position %s; %s on %s %s)"
                 .formatted(
                         entry.getName(),
                         text(state.reach()),
-                        state.backup().isEmpty() ? "empty" : "position " + state.position(),
+                        state.position(),
                         entry.getEngine(),
                         entry.getNodesCount() == 1 ? "node" : "nodes",
                         Joiner.on(", ").join(entry.getNodesList()));

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class WholeClusterRestoreTest {
     @TempDir static Path shared;
-    private static Instant beforeSolo = Instant.EPOCH;
+
     private static Instant idle = Instant.EPOCH;
     private static long positionBeforeLast;
 
@@ -52,12 +52,11 @@ class WholeClusterRestoreTest {
             ok(old, "namespace create solo --replicas 1");
             ok(old, "namespace create unused --replicas 1");
             ok(old, "user add alice --role write --namespace shop --save " + shared + "/alice");
+            awaitBackups();
             ok(old, "kv put first 1 --namespace shop");
-            awaitBackups(2);
-            beforeSolo = Instant.now();
-            awaitBackups(2);
+
             ok(old, "kv put only 1 --namespace solo");
-            awaitBackups(3);
+            awaitBackups();
             positionBeforeLast =
                     ((Number) ok(old, "kv put mistake 1 --json").json().get("version")).longValue()
                             - 1;
@@ -65,12 +64,12 @@ class WholeClusterRestoreTest {
             ok(old, "cluster switch-engine paxos --namespace shop");
             idle = Instant.now().plusMillis(500);
             TestNodes.await(() -> Instant.now().isAfter(idle));
-            awaitBackups(3);
+            awaitBackups();
         }
     }
 
-    /** Waits until so many archives reach the present. */
-    private static void awaitBackups(int count) {
+    /** Waits until all archives reach the present. */
+    private static void awaitBackups() {
         long now = System.currentTimeMillis();
         TestNodes.await(
                 () -> {
@@ -88,7 +87,7 @@ class WholeClusterRestoreTest {
                                 return false;
                             }
                         }
-                        return all.size() >= count;
+                        return all.size() == 4;
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -143,7 +142,7 @@ class WholeClusterRestoreTest {
         try (FolderCluster next = next(3)) {
             for (int node = 1; node <= 3; node++) {
                 assertThat(succeeded(restore(next, "--node " + node + " --at " + idle)).err())
-                        .doesNotContain("warning");
+                        .doesNotContain("lost", "lacks");
             }
             next.start(1, 2, 3);
 
@@ -203,14 +202,6 @@ class WholeClusterRestoreTest {
     }
 
     @Test
-    void aNamespaceIsEmptyBeforeItsFirstWrite() throws IOException {
-        try (FolderCluster next = next(1)) {
-            assertThat(succeeded(restore(next, "--at " + beforeSolo)).out())
-                    .containsPattern("solo reaches \\S+ \\(empty");
-        }
-    }
-
-    @Test
     void aLostEndIsToldFromAnIdleTimeAndFromSilence() throws IOException {
         removeFromStore(".*_shop_[^/]*/log");
         try (FolderCluster next = next(1)) {
@@ -225,11 +216,8 @@ class WholeClusterRestoreTest {
             next.wipe(1);
             removeFromStore(".*/heartbeats");
             restored = succeeded(restore(next, "--json --at " + idle));
-            assertThat(restored.out())
-                    .contains(
-                            "\"solo\",\"restored\":true,\"reach\":\"unknown\"",
-                            "\"unused\",\"restored\":false");
-            assertThat(restored.err()).contains("no sign of namespace unused");
+            assertThat(restored.out()).contains("\"solo\",\"restored\":true,\"reach\":\"unknown\"");
+            assertThat(restored.err()).contains("no later sign of namespace solo");
         }
     }
 
@@ -245,7 +233,7 @@ class WholeClusterRestoreTest {
         try (FolderCluster next = next(1)) {
             Cli refused = restore(next, "--at latest");
             assertThat(refused.exit()).isEqualTo(1);
-            assertThat(refused.err()).contains("the store lacks", "--without shop");
+            assertThat(refused.err()).contains("no complete snapshot", "--without shop");
             assertThat(restore(next, "--at latest --without shpo").err())
                     .contains("no further namespace shpo");
             assertThat(next.config(1).dataDirectory()).doesNotExist();

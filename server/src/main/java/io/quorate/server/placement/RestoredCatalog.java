@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -59,14 +58,9 @@ public final class RestoredCatalog {
         return saved.getNamespacesList();
     }
 
-    /**
-     * Returns a namespace's new entry, whose group may still change.
-     *
-     * @param backup empty if it was never written
-     */
-    public Namespace bringBack(Namespace old, String engine, Optional<BackupFile> backup)
-            throws IOException {
-        List<Integer> placed = place(old, backup.map(file -> file.info().size()).orElse(0L));
+    /** Returns a namespace's new entry, whose group may still change. */
+    public Namespace bringBack(Namespace old, String engine, BackupFile backup) throws IOException {
+        List<Integer> placed = place(old, backup.info().size());
         Namespace.Builder entry =
                 old.toBuilder()
                         .setId(newId(old))
@@ -75,7 +69,7 @@ public final class RestoredCatalog {
                         .clearReady()
                         .clearJoining()
                         .clearLeaving()
-                        .clearRestore()
+                        .setRestore(describe(old, backup))
                         .clearNodes()
                         .addAllNodes(placed)
                         .setFounder(placed.get(old.getGroup() % placed.size()));
@@ -84,9 +78,7 @@ public final class RestoredCatalog {
         } else if (!placed.equals(old.getNodesList())) {
             Providers.engines().named(engine).groupSettings().forEach(entry::removeSettings);
         }
-        if (backup.isPresent()) {
-            entry.setRestore(describe(old, backup.get()));
-        }
+
         back.addNamespaces(entry);
         return entry.build();
     }

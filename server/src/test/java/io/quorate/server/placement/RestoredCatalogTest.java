@@ -6,19 +6,38 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.api.ClusterId;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.BackupWriter;
+import io.quorate.runtime.backup.StagedFile;
 import io.quorate.server.config.ConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RestoredCatalogTest {
-    @TempDir Path directory;
+    @TempDir static Path directory;
+    private static BackupFile backup;
     private final NamespaceCatalog.Builder saved = NamespaceCatalog.newBuilder();
+
+    @BeforeAll
+    static void saveABackup() throws IOException {
+        Path file = directory.resolve("backup");
+        try (StagedFile staged = new StagedFile(file)) {
+            BackupWriter.save(
+                    BackupOrigin.ofServer(new ClusterId("old"), NodeId.of(1)),
+                    "raft",
+                    out -> 1,
+                    staged);
+        }
+        backup = BackupFile.open(file, done -> {});
+    }
 
     private Namespace.Builder add(Integer... nodes) {
         int group = saved.getNamespacesCount() + 1;
@@ -46,7 +65,7 @@ class RestoredCatalogTest {
     }
 
     private List<Integer> nodesOf(Namespace.Builder entry, String... zones) throws IOException {
-        return onto(zones).bringBack(entry.build(), "raft", Optional.empty()).getNodesList();
+        return onto(zones).bringBack(entry.build(), "raft", backup).getNodesList();
     }
 
     @Test
@@ -65,7 +84,7 @@ class RestoredCatalogTest {
         add(1).setEnding(true);
         RestoredCatalog catalog = onto("a");
 
-        assertThat(catalog.bringBack(back, "raft", Optional.empty()).getPortsMap())
+        assertThat(catalog.bringBack(back, "raft", backup).getPortsMap())
                 .containsEntry("resp", 6400);
         assertThat(catalog.build().getNamespacesList())
                 .extracting(Namespace::getName, Namespace::getGroup, Namespace::getReady)
