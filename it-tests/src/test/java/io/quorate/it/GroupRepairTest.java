@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.LogListener;
+import io.quorate.api.ReplicaLog;
 import io.quorate.api.ReplicaNode;
 import io.quorate.it.ReplicaGroup.Journal;
+import io.quorate.runtime.node.StoppedReplica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +87,28 @@ class GroupRepairTest {
         cluster.stop(3);
         cluster.reopen(3);
         assertIntact();
+    }
+
+    @Test
+    void aSalvageDoesNotTakeALostCommandForAnEmptyOne() throws IOException {
+        cluster.stop(3);
+        assertThat(FileDamage.overwrite(cluster.folder(3), "precious command")).isPositive();
+        cluster.start(3);
+        cluster.stop(3);
+        LogListener unused =
+                new LogListener() {
+                    @Override
+                    public void durable(long lsn) {}
+
+                    @Override
+                    public void failed(ConsensusError error) {}
+                };
+
+        try (StoppedReplica replica = StoppedReplica.in(cluster.folder(3), 0).orElseThrow();
+                ReplicaLog log = replica.openLog(0, unused)) {
+            assertThatThrownBy(() -> log.replay((lsn, outline) -> log.read(lsn)))
+                    .hasMessageContaining("is damaged");
+        }
     }
 
     @Test

@@ -128,12 +128,14 @@ public final class SimulatedNode {
         namespaces =
                 new NamespaceHost(
                         new ReplicaOpener(
-                                ofDefault, catalog, (entry, replica) -> servePeers(replica)),
+                                ofDefault,
+                                catalog,
+                                (entry, replica) -> servePeers(replica),
+                                new PagePool(Path.of("unused"), Long.MAX_VALUE)),
                         new SharedLog(config, log, catalog, saved),
                         engine,
                         new OpenNamespaces(),
-                        reports,
-                        new PagePool(Path.of("unused"), Long.MAX_VALUE));
+                        reports);
         namespaces.observe(observer);
         if (hosts) {
             services.add(namespaces);
