@@ -41,6 +41,12 @@ final class ReplicaFailures {
     private static final long FORGOTTEN_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     /**
+     * After this long, a replica with gaps is rebuilt if the others have a quorum. They cannot fill
+     * the gaps if they have changed their engine since.
+     */
+    private static final long GAPS_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
+    /**
      * @param repair until it ends, the replica stays closed
      */
     private record Failure(String problem, boolean isBeyondRepair, Future<?> repair) {
@@ -174,7 +180,15 @@ final class ReplicaFailures {
     /** Whether the replica must leave its group, and join it again without its files. */
     boolean isBeyondRepair(int group) {
         Failure failure = failures.get(group);
-        return failure != null && failure.isBeyondRepair();
+        return failure != null && (failure.isBeyondRepair() || isOverdue(group, failure));
+    }
+
+    private boolean isOverdue(int group, Failure failure) {
+        Series failed = series.get(group);
+        return failed != null
+                && !failure.repair().isDone()
+                && node.hasGaps(group)
+                && nanoTime.getAsLong() - failed.lastNanos() > GAPS_NANOS_MAX;
     }
 
     Optional<String> problem(int group) {
