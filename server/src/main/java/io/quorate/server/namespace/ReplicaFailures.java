@@ -41,10 +41,10 @@ final class ReplicaFailures {
     private static final long FORGOTTEN_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     /**
-     * After this long, a replica with gaps is rebuilt if the others have a quorum. They cannot fill
-     * the gaps if they have changed their engine since.
+     * After this long, a replica that waits for its peers is rebuilt if the others have a quorum.
+     * They cannot supply what it lacks if they have changed their engine since.
      */
-    private static final long GAPS_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    private static final long FETCH_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
     /**
      * @param repair until it ends, the replica stays closed
@@ -187,8 +187,7 @@ final class ReplicaFailures {
         Series failed = series.get(group);
         return failed != null
                 && !failure.repair().isDone()
-                && node.hasGaps(group)
-                && nanoTime.getAsLong() - failed.lastNanos() > GAPS_NANOS_MAX;
+                && nanoTime.getAsLong() - failed.lastNanos() > FETCH_NANOS_MAX;
     }
 
     Optional<String> problem(int group) {

@@ -135,7 +135,10 @@ public final class SimulatedNode {
         namespaces =
                 new NamespaceHost(
                         new ReplicaOpener(
-                                ofDefault, catalog, (entry, replica) -> servePeers(replica), new PagePool(Path.of("unused"), Long.MAX_VALUE)),
+                                ofDefault,
+                                catalog,
+                                (entry, replica) -> servePeers(replica),
+                                new PagePool(Path.of("unused"), Long.MAX_VALUE)),
                         new SharedLog(
                                 config,
                                 log,
