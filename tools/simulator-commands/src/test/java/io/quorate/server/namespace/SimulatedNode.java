@@ -135,7 +135,10 @@ public final class SimulatedNode {
         namespaces =
                 new NamespaceHost(
                         new ReplicaOpener(
-                                ofDefault, catalog, (entry, replica) -> servePeers(replica)),
+                                ofDefault,
+                                catalog,
+                                (entry, replica) -> servePeers(replica),
+                                new PagePool(Path.of("unused"), Long.MAX_VALUE)),
                         new SharedLog(
                                 config,
                                 log,
@@ -144,8 +147,7 @@ public final class SimulatedNode {
                                 () -> Overviews.of(catalog.known(), nodes.get())),
                         engine,
                         new OpenNamespaces(),
-                        reports,
-                        new PagePool(Path.of("unused"), Long.MAX_VALUE));
+                        reports);
         namespaces.observe(observer);
         if (hosts) {
             services.add(namespaces);
