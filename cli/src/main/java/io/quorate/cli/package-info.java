@@ -5,8 +5,8 @@
  * another jar adds one as a {@link Subcommand}.
  *
  * <ul>
- *   <li>Running a node: {@code ServeCommand}, {@code NodeOptions}, {@code NodeProcess}, {@code
- *       ListenAddresses}.
+ *   <li>Running a node: {@code ServeCommand}, {@code NodeOptions}, {@code FallbackFolder}, {@code
+ *       NodeProcess}, {@code ListenAddresses}.
  *   <li>A cluster on this machine: {@code InitCommand}, {@code UpCommand}, {@code DownCommand},
  *       {@code LocalCluster}, {@code ClusterStartup}.
  *   <li>Files: {@code ConfigCommand}, {@code TlsCommand}, {@code TokenCommand}, {@code WalCommand}.
