@@ -3,6 +3,7 @@ package io.quorate.backup.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.support.DurableFiles;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.LogName;
@@ -188,10 +189,10 @@ class ContinuousBackupTest extends BackupRig {
         cluster.run(3);
         cluster.spareBytes = 0;
         cluster.run(2);
-        assertThat(cluster.node(1).spool()).isEmptyDirectory();
+        assertThat(cluster.node(1).spool().toFile().list()).containsExactly("label");
 
         cluster.spareBytes = Long.MAX_VALUE;
-        Files.delete(cluster.node(1).spool());
+        DurableFiles.deleteTree(cluster.node(1).spool());
         Files.createFile(cluster.node(1).spool());
         store.isAway = false;
         cluster.run(400);
