@@ -114,7 +114,8 @@ final class FolderCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until all nodes in this process have applied the last put, and what any of them has.
+     * Waits until all nodes in this process have applied the last put in default, and what any of
+     * them has.
      */
     void awaitApplied() {
         // A status trails the replies of its node by up to a tick.
@@ -142,7 +143,9 @@ final class FolderCluster implements AutoCloseable {
     /** Runs a command that has to succeed. */
     Cli ok(String... words) {
         Cli done = succeeded(run(words));
-        if (List.of(words).contains("put")) {
+        List<String> given = List.of(words);
+        if (given.contains("put")
+                && (!given.contains("--namespace") || given.contains("default"))) {
             lastVersion =
                     Long.parseLong(
                             VERSION.matcher(done.out())

@@ -10,13 +10,15 @@ import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.node.TestedNamespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** All commands that judge a cluster agree. */
 @Tag("slow")
@@ -41,19 +43,21 @@ class FullDiskTest {
         }
     }
 
-    @Test
-    void isReportedByEachCommandThatJudgesTheCluster() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void isReportedByEachCommandThatJudgesTheCluster(String name) throws IOException {
         try (TestNodes cluster = TestNodes.ledByFirst(directory, 3)) {
-            String node = cluster.address(1);
-            assertHealth(node, Set.of(), "healthy", ExitCode.DONE);
-            assertHealth(node, Set.of(2), "degraded", ExitCode.DONE);
-            assertHealth(node, Set.of(2, 3), "unhealthy", ExitCode.FAILED);
+            new TestedNamespace(name).create(cluster, 3, "raft");
+            String target = "--endpoints " + cluster.address(1) + " --namespace " + name;
+            assertHealth(target, Set.of(), "healthy", ExitCode.DONE);
+            assertHealth(target, Set.of(2), "degraded", ExitCode.DONE);
+            assertHealth(target, Set.of(2, 3), "unhealthy", ExitCode.FAILED);
         }
     }
 
-    private static void assertHealth(String node, Set<Integer> full, String health, int exit) {
+    private static void assertHealth(String target, Set<Integer> full, String health, int exit) {
         OtherNetwork.use(new Full(full));
-        String[] cluster = {"--endpoints", node, "--protocol", OtherNetwork.NAME, "--json"};
+        String[] cluster = {target, "--protocol", OtherNetwork.NAME, "--json"};
         Cli status = Cli.run(all("cluster status", cluster));
         assertThat(status.json()).containsEntry("health", health);
         Cli kv = Cli.run(all("kv health", cluster));

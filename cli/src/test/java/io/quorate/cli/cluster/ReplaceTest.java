@@ -26,6 +26,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A node that has lost its data comes back under its own number, as a pod with a new volume does.
@@ -35,17 +37,18 @@ class ReplaceTest {
 
     @TempDir Path directory;
 
-    @Test
-    void aWipedNodeJoinsOnlyAsALearnerAndItsOldDiskStaysOut() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void aWipedNodeJoinsOnlyAsALearnerAndItsOldDiskStaysOut(String name) throws Exception {
         try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
-            cluster.start(1, 2, 3);
-            cluster.ok("kv", "put", "before", "1");
+            start(cluster, name);
+            cluster.ok("kv", "put", "before", "1", "--namespace", name);
             cluster.awaitApplied();
             assertThat(cluster.ok("cluster", "replace", "3").out()).contains("nothing was changed");
             cluster.kill(3);
             Path data = cluster.config(3).dataDirectory();
             Path oldDisk = Files.move(data, directory.resolve("old-disk"));
-            cluster.ok("kv", "put", "after", "2");
+            cluster.ok("kv", "put", "after", "2", "--namespace", name);
 
             NodeRejoin rejoin = new NodeRejoin(cluster.config(3));
             rejoin.beforeStart();
@@ -63,7 +66,7 @@ class ReplaceTest {
             Path secondDisk = Files.move(data, directory.resolve("second-disk"));
             rejoin.beforeStart();
             cluster.start(3);
-            assertVotesAgain(cluster);
+            assertVotesAgain(cluster, name);
 
             cluster.kill(3);
             for (Path disk : new Path[] {oldDisk, secondDisk}) {
@@ -101,7 +104,7 @@ class ReplaceTest {
             assertThat(copies).noneMatch(Files::exists);
             assertThat(list(cluster.config(3).dataDirectory(), "set-aside-*")).isEmpty();
             cluster.start(3);
-            assertVotesAgain(cluster);
+            assertVotesAgain(cluster, "default");
         }
     }
 
@@ -136,14 +139,18 @@ class ReplaceTest {
         TestNodes.await(() -> cluster.run("status").out().contains(advice));
     }
 
-    @Test
-    void aNodeJoinsTheEngineThatTheClusterHasChangedTo() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void aNodeJoinsTheEngineThatTheClusterHasChangedTo(String name) throws Exception {
         try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
-            cluster.start(1, 2, 3);
-            cluster.ok("kv", "put", "before", "1");
+            start(cluster, name);
+            cluster.ok("kv", "put", "before", "1", "--namespace", name);
             cluster.ok("cluster", "switch-engine", "paxos");
+            if (!name.equals("default")) {
+                cluster.ok("cluster", "switch-engine", "paxos", "--namespace", name);
+            }
             new FolderMembers(cluster.folder()).rename(new ClusterId("c"), "paxos");
-            cluster.ok("kv", "put", "after", "2");
+            cluster.ok("kv", "put", "after", "2", "--namespace", name);
             cluster.awaitApplied();
             cluster.kill(3);
             cluster.wipe(3);
@@ -160,7 +167,14 @@ class ReplaceTest {
             assertThat(status(cluster, 3).epoch()).as("its promise").isGreaterThanOrEqualTo(epoch);
             assertThat(status(cluster, 3).membership().learners()).containsExactly(NodeId.of(3));
             cluster.start(1, 2);
-            assertVotesAgain(cluster);
+            assertVotesAgain(cluster, name);
+        }
+    }
+
+    private static void start(FolderCluster cluster, String name) {
+        cluster.start(1, 2, 3);
+        if (!name.equals("default")) {
+            cluster.ok("namespace", "create", name, "--timeout", "60");
         }
     }
 
@@ -196,13 +210,14 @@ class ReplaceTest {
     }
 
     /** Node 3 has all data, and forms a quorum with one other node. */
-    private static void assertVotesAgain(FolderCluster cluster) {
+    private static void assertVotesAgain(FolderCluster cluster, String name) {
         assertThat(cluster.ok("cluster", "replace", "3").out())
                 .contains("node 3", ", and is a voter");
         cluster.awaitApplied();
         cluster.kill(1);
-        cluster.ok("kv", "put", "later", "3");
-        cluster.ok("cluster", "transfer-leader", "3");
-        assertThat(cluster.ok("kv", "range", "a", "z").out()).contains("before", "after", "later");
+        cluster.ok("kv", "put", "later", "3", "--namespace", name);
+        cluster.ok("cluster", "transfer-leader", "3", "--namespace", name);
+        assertThat(cluster.ok("kv", "range", "a", "z", "--namespace", name).out())
+                .contains("before", "after", "later");
     }
 }

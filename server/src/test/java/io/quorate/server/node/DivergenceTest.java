@@ -7,11 +7,13 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.ReadMode;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.digest.Rebuild;
+import io.quorate.server.replica.KvReplica;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,17 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A replica with a wrong state is found, stops, and is rebuilt on request. */
+/** A replica with a wrong state is found, stops, and is rebuilt: that of default on request. */
 @Tag("slow")
 class DivergenceTest {
 
     private static final String MAIN = "default";
 
     @TempDir Path directory = Path.of("");
-
-    private static KvClient client(List<String> addresses) {
-        return KvClient.create(new KvClientConfig(addresses, Duration.ofSeconds(30), true));
-    }
+    private TestedNamespace namespace = new TestedNamespace("default");
 
     private static void put(KvClient client, String key, String value) throws Exception {
         client.put(MAIN, Bytes.utf8(key), Bytes.utf8(value)).get(60, TimeUnit.SECONDS);
@@ -42,13 +41,18 @@ class DivergenceTest {
 
     @ParameterizedTest
     @CsvSource({
-        "raft, memory, flipping-memory, false",
-        "paxos, memory, flipping-memory, true",
-        "raft, wal, flipping-rocksdb, true",
-        "paxos, wal, flipping-rocksdb, false"
+        "default, raft, memory, flipping-memory, false",
+        "default, paxos, memory, flipping-memory, true",
+        "default, raft, wal, flipping-rocksdb, true",
+        "default, paxos, wal, flipping-rocksdb, false",
+        "shop, paxos, memory, flipping-memory, true",
+        "shop, raft, wal, flipping-rocksdb, true",
+        "shop, paxos, wal, flipping-rocksdb, false"
     })
     void replicaWithAFlippedValueIsFoundStopsAndIsRebuiltWhileTheOthersGoOn(
-            String engine, String storage, String store, boolean leaderErrs) throws Exception {
+            String name, String engine, String storage, String store, boolean leaderErrs)
+            throws Exception {
+        namespace = new TestedNamespace(name);
         try (TestNodes nodes =
                 TestNodes.replicated(
                         directory,
@@ -57,43 +61,84 @@ class DivergenceTest {
                         "consensus.storage=" + storage,
                         "kv.store=" + store,
                         "kv.digest_interval=20")) {
-            TestNodes.await(() -> nodes.leader() != 0);
-            List<String> addresses = List.of(nodes.address(1), nodes.address(2), nodes.address(3));
-            try (KvClient client = client(addresses)) {
+            namespace.create(nodes, 3, engine);
+            try (KvClient client =
+                    namespace.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
                 put(client, "first", "1");
-                int erring = leaderErrs ? nodes.leader() : nodes.follower();
-                FlippingKvStoreProvider.ERRING.add(nodes.config(erring).dataDirectory().toString());
-                put(client, FlippingKvStoreProvider.KEY, "precious");
-                for (int i = 0; nodes.node(erring).diverged().isEmpty(); i++) {
-                    put(client, "k" + i % 50, "v" + i);
-                }
-                assertThatItServesNobody(nodes, erring);
+                int erring = awaitNode(nodes, leaderErrs);
+                List<KvReplica> others =
+                        List.of(
+                                namespace.replica(nodes, erring % 3 + 1),
+                                namespace.replica(nodes, (erring + 1) % 3 + 1));
+                KvReplica diverged = diverge(nodes, erring, client);
                 for (int i = 0; i < 30; i++) {
                     put(client, "later" + i, "v");
                 }
-                assertThat(others(nodes, erring)).allMatch(node -> node.diverged().isEmpty());
+                assertThat(others).allMatch(other -> other.divergence().divergence().isEmpty());
 
-                nodes.stop(erring);
-                assertThatThrownBy(() -> nodes.start(erring))
-                        .isInstanceOfSatisfying(
-                                ConsensusException.class,
-                                refusal ->
-                                        assertThat(refusal.error())
-                                                .isInstanceOf(ConsensusError.Diverged.class));
-
-                Rebuild.prepare(nodes.config(erring));
-                nodes.start(erring);
+                if (namespace.isDefault()) {
+                    rebuildOnRequest(nodes, erring);
+                }
+                TestNodes.await(() -> !namespace.replica(nodes, erring).equals(diverged));
                 assertThatItIsLikeTheOthers(nodes, erring, client);
-                nodes.stop(erring);
-                nodes.start(erring);
-                assertThatItIsLikeTheOthers(nodes, erring, client);
-                assertThatTheOldStateIsSetAside(nodes, erring, store);
+                if (namespace.isDefault()) {
+                    nodes.stop(erring);
+                    nodes.start(erring);
+                    assertThatItIsLikeTheOthers(nodes, erring, client);
+                    assertThatTheOldStateIsSetAside(nodes, erring, store);
+                } else {
+                    assertThatOnlyTheFirstRebuildIsAutomatic(nodes, erring, client, store);
+                }
             }
         }
     }
 
-    private static List<Node> others(TestNodes nodes, int erring) {
-        return List.of(nodes.node(erring % 3 + 1), nodes.node((erring + 1) % 3 + 1));
+    private int awaitNode(TestNodes nodes, boolean leads) {
+        int[] node = {0};
+        TestNodes.await(
+                () -> {
+                    node[0] = node[0] % 3 + 1;
+                    return namespace.replica(nodes, node[0]).engine().status().leading() == leads;
+                });
+        return node[0];
+    }
+
+    /** Flips a value in a replica, and writes until that is found. */
+    private KvReplica diverge(TestNodes nodes, int erring, KvClient client) throws Exception {
+        KvReplica replica = namespace.replica(nodes, erring);
+        FlippingKvStoreProvider.ERRING.add(
+                namespace.folder(nodes.config(erring).dataDirectory()).toString());
+        put(client, FlippingKvStoreProvider.KEY, "precious");
+        for (int i = 0; replica.divergence().divergence().isEmpty(); i++) {
+            put(client, "k" + i % 50, "v" + i);
+        }
+        return replica;
+    }
+
+    private static void rebuildOnRequest(TestNodes nodes, int erring) throws Exception {
+        assertThatItServesNobody(nodes, erring);
+        nodes.stop(erring);
+        assertThatThrownBy(() -> nodes.start(erring))
+                .isInstanceOfSatisfying(
+                        ConsensusException.class,
+                        refusal ->
+                                assertThat(refusal.error())
+                                        .isInstanceOf(ConsensusError.Diverged.class));
+        Rebuild.prepare(nodes.config(erring));
+        nodes.start(erring);
+    }
+
+    private void assertThatOnlyTheFirstRebuildIsAutomatic(
+            TestNodes nodes, int erring, KvClient client, String store) throws Exception {
+        Path evidence =
+                namespace.folder(nodes.config(erring).dataDirectory()).resolveSibling("1-diverged");
+        assertThat(Files.exists(evidence.resolve("kv")))
+                .isEqualTo(store.equals("flipping-rocksdb"));
+        diverge(nodes, erring, client);
+        TestNodes.await(
+                () -> TestedNamespace.problem(nodes, erring).contains("it has diverged before"));
+        DurableFiles.deleteTree(evidence);
+        assertThatItIsLikeTheOthers(nodes, erring, client);
     }
 
     private static void assertThatItServesNobody(TestNodes nodes, int erring) {
@@ -120,8 +165,9 @@ class DivergenceTest {
     }
 
     /** The rebuilt replica reaches the same digest as another one, at the same position. */
-    private static void assertThatItIsLikeTheOthers(TestNodes nodes, int rebuilt, KvClient client)
+    private void assertThatItIsLikeTheOthers(TestNodes nodes, int rebuilt, KvClient client)
             throws Exception {
+        namespace.awaitReplica(nodes.node(rebuilt));
         for (int i = 0; i < 50; i++) {
             put(client, "again" + i, "v");
         }
@@ -129,16 +175,17 @@ class DivergenceTest {
                 () -> {
                     StatusReply one = status(nodes, rebuilt);
                     StatusReply other = status(nodes, rebuilt % 3 + 1);
-                    return one.getDigestPosition() == other.getDigestPosition()
+                    return one.getNode() == rebuilt
+                            && one.getDigestPosition() == other.getDigestPosition()
                             && one.getDigest().equals(other.getDigest());
                 });
-        assertThat(nodes.node(rebuilt).diverged()).isEmpty();
+        assertThat(namespace.replica(nodes, rebuilt).divergence().divergence()).isEmpty();
     }
 
-    private static StatusReply status(TestNodes nodes, int id) {
+    private StatusReply status(TestNodes nodes, int id) {
         KvClientConfig alone =
                 new KvClientConfig(List.of(nodes.address(id)), TestNodes.PATIENCE, false);
-        try (KvClient client = KvClient.create(alone)) {
+        try (KvClient client = KvClient.create(alone.inNamespace(namespace.name()))) {
             return client.status(true).join();
         }
     }

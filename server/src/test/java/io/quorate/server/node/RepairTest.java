@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadMode;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.replica.KvReplica;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.HttpURLConnection;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes on real files repair them. */
@@ -40,55 +43,96 @@ class RepairTest {
     private static final String SEGMENT = "0000000000000001.wal";
 
     @TempDir Path directory;
+    private TestedNamespace namespace = new TestedNamespace("default");
 
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "paxos"})
-    void logsThatAreAllDamagedInDifferentRecordsRepairEachOther(String engine) throws Exception {
+    @CsvSource({"raft, default", "paxos, default", "raft, shop", "paxos, shop"})
+    void logsThatAreAllDamagedInDifferentRecordsRepairEachOther(String engine, String name)
+            throws Exception {
+        namespace = new TestedNamespace(name);
         try (TestNodes nodes = filled(3, engine)) {
             for (int id = 1; id <= 3; id++) {
                 nodes.node(id).kill();
                 flip(file(id, SEGMENT), value(id));
             }
-            flip(file(2, ".sst"), Bytes.EMPTY);
+            flip(table(2), Bytes.EMPTY);
             Files.delete(file(3, "/note-0"));
 
             String http = "localhost:" + TestNodes.freePort();
             CompletableFuture<Node> waiting = starting(nodes.config(1, "http.listen=" + http));
             TestNodes.await(() -> probe(http, "live") == 200);
             assertThat(probe(http, "ready")).isEqualTo(503);
-            assertThat(waiting).isNotDone();
+            if (namespace.isDefault()) {
+                assertThat(waiting).isNotDone();
+            }
 
             List<CompletableFuture<Node>> starts =
                     List.of(waiting, starting(nodes.config(2)), starting(nodes.config(3)));
             try (Node one = starts.get(0).get(1, TimeUnit.MINUTES);
                     Node two = starts.get(1).get(1, TimeUnit.MINUTES);
                     Node three = starts.get(2).get(1, TimeUnit.MINUTES)) {
-                List.of(one, two, three).forEach(RepairTest::assertHasAllKeys);
+                List.of(one, two, three).forEach(this::assertHasAllKeys);
                 TestNodes.await(() -> probe(http, "ready") == 200);
                 List.of(one, two, three).forEach(Node::kill);
             }
         }
     }
 
-    @Test
-    void theScrubSavesTheStateOfANodeWhoseLogIsDamaged() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void theScrubSavesTheStateOfANodeWhoseLogIsDamaged(String name) throws Exception {
+        namespace = new TestedNamespace(name);
         try (TestNodes nodes = filled(1, "raft")) {
+            KvReplica replica = namespace.replica(nodes, 1);
             flip(file(1, SEGMENT), value(2));
 
-            NodeStop stop = nodes.node(1).stopped().toCompletableFuture().get(1, TimeUnit.MINUTES);
-
-            assertThat(stop.message()).contains(SEGMENT);
+            assertThat(TestedNamespace.failureOf(replica).message()).contains(SEGMENT);
             KvClientConfig shortTimeout =
                     new KvClientConfig(List.of(nodes.address(1)), Duration.ofMillis(300), false);
-            try (KvClient client = KvClient.create(shortTimeout)) {
-                assertThatThrownBy(
-                                () ->
-                                        client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY)
-                                                .join())
-                        .hasCauseInstanceOf(KvClientException.class);
+            if (namespace.isDefault()) {
+                try (KvClient client = KvClient.create(shortTimeout)) {
+                    assertThatThrownBy(
+                                    () ->
+                                            client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY)
+                                                    .join())
+                            .hasCauseInstanceOf(KvClientException.class);
+                }
             }
+            namespace.restart(nodes, 1, replica);
+            assertHasAllKeys(nodes.node(1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void theScrubFindsDamageInAStoreThatNobodyReads(String name) throws Exception {
+        namespace = new TestedNamespace(name);
+        try (TestNodes nodes = filled(1, "raft")) {
             nodes.stop(1);
             assertHasAllKeys(nodes.start(1));
+            KvReplica replica = namespace.replica(nodes, 1);
+            flip(table(1), Bytes.EMPTY);
+
+            if (namespace.isDefault()) {
+                assertThat(TestedNamespace.failureOf(replica).message()).contains(".sst");
+            }
+            namespace.restart(nodes, 1, replica);
+            assertHasAllKeys(nodes.node(1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void aLostStoreIsBuiltFromAPeersSnapshotIfItsOwnIsDamaged(String name) throws Exception {
+        namespace = new TestedNamespace(name);
+        try (TestNodes nodes = filled(3, "paxos")) {
+            namespace.replica(nodes, 3).engine().snapshot().toCompletableFuture().join();
+            nodes.stop(3);
+            DurableFiles.deleteTree(
+                    namespace.folder(nodes.config(3).dataDirectory()).resolve("kv"));
+            flip(snapshot(3), value(1));
+
+            assertHasAllKeys(nodes.start(3));
         }
     }
 
@@ -97,7 +141,7 @@ class RepairTest {
         try (TestNodes nodes = filled(1, "paxos")) {
             nodes.stop(1);
             Node node = nodes.start(1);
-            Path table = file(1, ".sst");
+            Path table = table(1);
             flip(table, Bytes.EMPTY);
 
             assertThat(node.stopped().toCompletableFuture().get(1, TimeUnit.MINUTES).message())
@@ -111,28 +155,33 @@ class RepairTest {
         }
     }
 
-    @Test
-    void aNodeWithoutAGoodCopyOfACommandDoesNotStart() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void aReplicaWithoutAGoodCopyOfACommandDoesNotStart(String name) throws Exception {
+        namespace = new TestedNamespace(name);
         try (TestNodes nodes = filled(1, "raft")) {
             nodes.stop(1);
             flip(file(1, SEGMENT), value(2));
             byte[] damaged = Files.readAllBytes(file(1, SEGMENT));
 
-            assertThatThrownBy(() -> nodes.start(1))
-                    .hasMessageContainingAll(SEGMENT, "cannot be repaired", "no peer");
+            assertThat(namespace.refusalAtStart(nodes, 1))
+                    .contains(SEGMENT, "cannot be repaired", "no peer");
             assertThat(file(1, SEGMENT)).hasBinaryContent(damaged);
         }
     }
 
-    @Test
-    void aDamagedStoreIsKeptIfItIsTheLastCopy() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void aDamagedStoreIsKeptIfItIsTheLastCopy(String name) throws Exception {
+        namespace = new TestedNamespace(name);
         try (TestNodes nodes = filled(1, "raft")) {
             nodes.stop(1);
-            Path table = file(1, ".sst");
+            Path table = table(1);
             flip(table, Bytes.EMPTY);
-            Files.move(file(1, "/consensus"), directory.resolve("unmounted"));
+            Files.move(log(1), directory.resolve("unmounted"));
 
-            assertThatThrownBy(() -> nodes.start(1)).hasMessageContaining("the log is empty");
+            assertThat(namespace.refusalAtStart(nodes, 1))
+                    .contains(namespace.isDefault() ? "the log is empty" : "log is missing");
             assertThat(table).exists();
         }
     }
@@ -192,9 +241,9 @@ class RepairTest {
     }
 
     private Path snapshot(int node) throws IOException {
-        try (Stream<Path> files = Files.list(file(node, "/consensus"))) {
-            return files.filter(file -> file.getFileName().toString().startsWith("snapshot-"))
-                    .findAny()
+        try (Stream<Path> files = Files.walk(log(node))) {
+            return files.filter(file -> file.getFileName().toString().contains("snapshot-"))
+                    .max(Comparator.comparingLong(file -> file.toFile().length()))
                     .orElseThrow();
         }
     }
@@ -209,6 +258,7 @@ class RepairTest {
                         "kv.store=rocksdb",
                         "server.admin=local",
                         "storage.wal.scrub_share=1");
+        namespace.create(nodes, count, engine);
         try (KvClient client = client(nodes.node(nodes.leader()))) {
             for (int key = 0; key < KEYS; key++) {
                 client.put("default", Bytes.utf8("key " + key), value(key)).join();
@@ -242,16 +292,17 @@ class RepairTest {
         }
     }
 
-    private static KvClient client(Node node) {
-        return KvClient.create(TestNodes.patient(List.of(node.clientAddress())));
+    private KvClient client(Node node) {
+        return namespace.client(node.clientAddress());
     }
 
     private static Bytes value(int key) {
         return Bytes.utf8("the value of key " + key);
     }
 
-    private static void assertHasAllKeys(Node node) {
+    private void assertHasAllKeys(Node node) {
         TestNodes.await(() -> node.engineStatus().orElseThrow().leader().isPresent());
+        namespace.awaitReplica(node);
         try (KvClient client = client(node)) {
             for (int key = 0; key < KEYS; key++) {
                 assertThat(
@@ -265,7 +316,7 @@ class RepairTest {
         }
     }
 
-    private static void assertRepairedOnce(Node node, String file) {
+    private void assertRepairedOnce(Node node, String file) {
         try (KvClient client = client(node)) {
             StatusReply status = client.status(false).join();
             assertThat(status.getCountersMap()).containsEntry("repairs", 1L);
@@ -273,8 +324,21 @@ class RepairTest {
         }
     }
 
+    private Path log(int node) {
+        return namespace.log(directory.resolve("data/node-" + node));
+    }
+
+    private Path table(int node) throws IOException {
+        return newest(
+                namespace.folder(directory.resolve("data/node-" + node)).resolve("kv"), ".sst");
+    }
+
     private Path file(int node, String suffix) throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve("data/node-" + node))) {
+        return newest(log(node), suffix);
+    }
+
+    private static Path newest(Path folder, String suffix) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith(suffix))
                     .max(Comparator.naturalOrder())
                     .orElseThrow();

@@ -11,6 +11,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvClient;
+import io.quorate.server.replica.KvReplica;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member repairs each file of its store; a standalone node stops for its operator. */
 @Tag("slow")
@@ -30,13 +33,14 @@ class StoreFilesTest {
     private static final Bytes KEY = Bytes.utf8("key");
 
     @TempDir Path directory;
+    private TestedNamespace namespace = new TestedNamespace("default");
 
     private interface Damage {
         void apply() throws IOException;
     }
 
     private Path folder() {
-        return directory.resolve("data/node-1");
+        return namespace.folder(directory.resolve("data/node-1"));
     }
 
     private Path file(String regex) throws IOException {
@@ -69,17 +73,17 @@ class StoreFilesTest {
         MoreFiles.deleteRecursively(tree, RecursiveDeleteOption.ALLOW_INSECURE);
     }
 
-    private static KvClient client(Node node) {
-        return KvClient.create(TestNodes.patient(List.of(node.clientAddress())));
+    private KvClient client(Node node) {
+        return namespace.client(node.clientAddress());
     }
 
-    private static void put(Node node, String value) {
+    private void put(Node node, String value) {
         try (KvClient client = client(node)) {
             client.put("default", KEY, Bytes.utf8(value)).join();
         }
     }
 
-    private static void assertHas(Node node, String value) {
+    private void assertHas(Node node, String value) {
         try (KvClient client = client(node)) {
             assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join())
                     .contains(Bytes.utf8(value));
@@ -87,20 +91,25 @@ class StoreFilesTest {
     }
 
     private TestNodes member() throws IOException {
-        return TestNodes.replicated(
-                directory,
-                1,
-                "consensus.engine=raft",
-                "consensus.storage=wal",
-                "kv.store=rocksdb",
-                "server.admin=local",
-                "consensus.raft.heartbeat_interval=40ms",
-                "consensus.raft.election_timeout_min=200ms",
-                "consensus.raft.election_timeout_max=400ms");
+        TestNodes nodes =
+                TestNodes.replicated(
+                        directory,
+                        1,
+                        "consensus.engine=raft",
+                        "consensus.storage=wal",
+                        "kv.store=rocksdb",
+                        "server.admin=local",
+                        "consensus.raft.heartbeat_interval=40ms",
+                        "consensus.raft.election_timeout_min=200ms",
+                        "consensus.raft.election_timeout_max=400ms");
+        namespace.create(nodes, 1, "raft");
+        return nodes;
     }
 
-    @Test
-    void aMemberRepairsEachKindOfDamage() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void aMemberRepairsEachKindOfDamage(String name) throws IOException {
+        namespace = new TestedNamespace(name);
         List<Damage> damages =
                 List.of(
                         () -> Files.delete(file("CURRENT")),
@@ -121,8 +130,10 @@ class StoreFilesTest {
         }
     }
 
-    @Test
-    void aStoreThatOpensOnlyForReadingServesReadsAndStopsTheNodeForARestart() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "shop"})
+    void aStoreThatOpensOnlyForReadingServesReadsAndStopsForARestart(String name) throws Exception {
+        namespace = new TestedNamespace(name);
         assumeTrue(Files.exists(Path.of("/dev/full")), "a link to it stands in for a full disk");
         try (TestNodes nodes = member()) {
             put(nodes.node(1), "value");
@@ -138,11 +149,12 @@ class StoreFilesTest {
             try (KvClient client = client(node)) {
                 assertThat(client.status(false).join().getDiskFull()).isTrue();
             }
+            KvReplica replica = namespace.replica(nodes, 1);
             Files.delete(blocker);
-            assertThat(node.stopped().toCompletableFuture().get().error())
+            assertThat(TestedNamespace.failureOf(replica))
                     .isInstanceOf(ConsensusError.DiskFull.class);
-            nodes.stop(1);
-            put(nodes.start(1), "next");
+            namespace.restart(nodes, 1, replica);
+            put(nodes.node(1), "next");
         }
     }
 
