@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.v1.NamespaceLog;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.Confirmation;
@@ -74,11 +75,12 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                         .filter(nodes -> nodes.members().table(node).isPresent());
         boolean staysLearner = learner || (!votes && managed.filter(isLearner(node)).isPresent());
         boolean isLost = !CatchUp.answers(admin, node);
-        boolean hasLostLog = !isLost && FurtherNamespaces.hasLostLog(admin, node);
+        NamespaceLog log = FurtherNamespaces.logOf(admin, node);
+        boolean hasLostLog = !isLost && log.getLost();
         FurtherNamespaces namespaces = new FurtherNamespaces(endpoints(), err());
-        if (isLost || hasLostLog) {
-            requireConsent(admin, node);
-        }
+        List<String> depending =
+                isLost || hasLostLog ? FurtherNamespaces.dependingOn(admin, node) : List.of();
+        requireConsent(node, depending);
         if (hasLostLog) {
             admin.namespaces().replaceLog(node);
             namespaces.awaitRebuilt(node, timeout);
@@ -86,7 +88,15 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
         }
         if (isLost) {
             demoteAndRestart(admin, node, ifVersion, managed);
+            if (!depending.isEmpty()) {
+                admin.namespaces().replaceLog(node);
+            }
         } else if (votes || staysLearner) {
+            if (!log.getProblem().isEmpty()) {
+                throw new IllegalStateException(
+                        "nothing was changed: node %s does not know its files to be lost, but %s. To replace it anyway, stop it first"
+                                .formatted(node, log.getProblem()));
+            }
             return new Result(
                     "runs and has its data; nothing was changed. To replace it, stop it first",
                     admin.members());
@@ -108,8 +118,7 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
         return result;
     }
 
-    private void requireConsent(KvAdmin admin, NodeId node) throws IOException {
-        List<String> names = FurtherNamespaces.dependingOn(admin, node);
+    private void requireConsent(NodeId node, List<String> names) throws IOException {
         if (!names.isEmpty() && !yes) {
             err().printf(
                             "Node %s has the only copy of these namespaces, or one that their majority needs: %s.%nReplacing it sets those files aside. If they can be put back, do that instead; 'quorate cluster salvage --namespace' saves what they hold.%n",

@@ -3,10 +3,12 @@ package io.quorate.server.disk;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.quorate.api.ConsensusError;
 import io.quorate.kv.KvCommand;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.SpaceEffect;
 import io.quorate.kv.state.SpaceForecast;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.WriteScreen;
+import io.quorate.server.peer.Features;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -79,7 +81,7 @@ final class FullDiskScreen implements WriteScreen {
             KvCommand command, int bytes, Supplier<CompletionStage<T>> proposal) {
         DiskFullPolicy.Refusal now = refusal;
         if (!now.allowsDeletions()) {
-            return CompletableFuture.failedStage(now.error().asException());
+            return CompletableFuture.failedStage(now.error());
         }
         if (command.action().equals(HistoryRelease.NO_OP) && command.session().isEmpty()) {
             return proposal.get();
@@ -93,16 +95,27 @@ final class FullDiskScreen implements WriteScreen {
                         trials);
     }
 
+    /** The catalog's changes move data off a full disk, or delete it. Clients cannot make them. */
+    private static boolean changesCatalog(KvCommand command) {
+        return command.action() instanceof KvCommand.Run run
+                && LimitedCall.callIn(run)
+                        .filter(call -> call.program().name().equals(Features.CATALOG_PROGRAM))
+                        .isPresent();
+    }
+
     private void admit(KvCommand command, int bytes, DiskFullPolicy.Refusal now) {
+        if (changesCatalog(command)) {
+            return;
+        }
         SpaceForecast forecast = trial.apply(command);
         SpaceEffect effect = forecast.effect();
         if (effect == SpaceEffect.ADDS || !grow(forecast.grownBytes())) {
-            throw now.error().asException();
+            throw now.error();
         } else if (effect == SpaceEffect.FREES) {
             onRemoval.run();
         } else if (effect == SpaceEffect.NONE && !spend(bytes + (long) ENTRY_BYTES)) {
             if (!(command.action() instanceof KvCommand.OpenSession)) {
-                throw now.ofUselessWrite().asException();
+                throw now.ofUselessWrite();
             }
             admitSession();
         }

@@ -150,7 +150,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
      * Gives a namespace other nodes. One that is not ready keeps its nodes, since its founder must
      * not change.
      */
-    static void replan(Namespace.Builder namespace, List<Integer> after) {
+    public static void replan(Namespace.Builder namespace, List<Integer> after) {
         if (!namespace.getReady()) {
             throw invalid(notReady(namespace));
         }
@@ -192,16 +192,13 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
         }
     }
 
-    /** Lets a node give up the log that it has lost, and get its replicas from the others. */
+    /**
+     * Lets a node give up the log that it has lost, and get its replicas from the others. A node
+     * with a sound log withdraws that.
+     */
     public void replaceLog(NamespaceCatalog.Builder catalog, int node) {
-        boolean isLost =
-                nodes.stream()
-                        .anyMatch(
-                                each ->
-                                        each.getNode() == node
-                                                && each.getUp()
-                                                && each.getRoom().getLog().getLost());
-        if (isLost && !catalog.getReplacedList().contains(node)) {
+        if (nodes.stream().anyMatch(each -> each.getNode() == node)
+                && !catalog.getReplacedList().contains(node)) {
             catalog.addReplaced(node);
         }
     }

@@ -76,6 +76,7 @@ public final class Overviews {
                         .putAddresses(ClientProtocols.MAIN, peers.clientAddress(member))
                         .setPortOffset(NamespaceAddresses.offset(id, status.membership().members()))
                         .putAllReplicas(reports.of(id));
+        peers.ownPorts(id).ifPresent(node::setOwnPorts);
         if (info.hasRoom()) {
             node.setRoom(info.getRoom());
         }
@@ -89,7 +90,7 @@ public final class Overviews {
         return info.build();
     }
 
-    static NamespaceOverview of(NamespaceCatalog catalog, List<NamespaceNode> nodes) {
+    public static NamespaceOverview of(NamespaceCatalog catalog, List<NamespaceNode> nodes) {
         NamespaceOverview.Builder overview =
                 NamespaceOverview.newBuilder()
                         .setRevision(catalog.getRevision())
