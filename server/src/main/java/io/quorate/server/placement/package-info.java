@@ -1,9 +1,16 @@
 /**
  * What operators do with namespaces: create, change and delete them, and place their replicas.
  *
- * <p>{@link NamespaceCalls} serves the calls, {@link NamespaceEdits} changes the {@code
- * catalog.Catalog}, and {@link MovePlans} makes the plans of {@code rebalance} and {@code drain}.
- * {@link RunningQuorum} says whether a namespace can do without a node.
+ * <p>Begin at {@link NamespaceCalls}, which serves the calls.
+ *
+ * <ul>
+ *   <li>Changes of the catalog: {@link NamespaceEdits}, {@code NamespaceChecks}, {@code
+ *       EngineCheck}, {@code DeletionCall}, {@code Deletion}.
+ *   <li>Where replicas go: {@link MovePlans}, {@code Sites}, {@code OwnRoom}, {@code ReplicaHeap}.
+ *   <li>What runs: {@link Overviews}. {@link RunningQuorum} says whether a namespace can do without
+ *       a node.
+ *   <li>Restores: {@link BackupUploads}.
+ * </ul>
  */
 @NullMarked
 package io.quorate.server.placement;

@@ -70,7 +70,7 @@ class DivergenceTest {
                         List.of(
                                 namespace.replica(nodes, erring % 3 + 1),
                                 namespace.replica(nodes, (erring + 1) % 3 + 1));
-                KvReplica diverged = diverge(nodes, erring, client);
+                KvReplica diverged = diverge(nodes, erring, client, "precious");
                 for (int i = 0; i < 30; i++) {
                     put(client, "later" + i, "v");
                 }
@@ -104,11 +104,13 @@ class DivergenceTest {
     }
 
     /** Flips a value in a replica, and writes until that is found. */
-    private KvReplica diverge(TestNodes nodes, int erring, KvClient client) throws Exception {
+    private KvReplica diverge(TestNodes nodes, int erring, KvClient client, String value)
+            throws Exception {
         KvReplica replica = namespace.replica(nodes, erring);
         FlippingKvStoreProvider.ERRING.add(
                 namespace.folder(nodes.config(erring).dataDirectory()).toString());
-        put(client, FlippingKvStoreProvider.KEY, "precious");
+        put(client, FlippingKvStoreProvider.KEY, value);
+        TestNodes.await(FlippingKvStoreProvider.ERRING::isEmpty);
         for (int i = 0; replica.divergence().divergence().isEmpty(); i++) {
             put(client, "k" + i % 50, "v" + i);
         }
@@ -134,7 +136,7 @@ class DivergenceTest {
                 namespace.folder(nodes.config(erring).dataDirectory()).resolveSibling("1-diverged");
         assertThat(Files.exists(evidence.resolve("kv")))
                 .isEqualTo(store.equals("flipping-rocksdb"));
-        diverge(nodes, erring, client);
+        diverge(nodes, erring, client, "another");
         TestNodes.await(
                 () -> TestedNamespace.problem(nodes, erring).contains("it has diverged before"));
         DurableFiles.deleteTree(evidence);

@@ -78,28 +78,26 @@ class RepairTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"default", "shop"})
-    void theScrubSavesTheStateOfANodeWhoseLogIsDamaged(String name) throws Exception {
-        namespace = new TestedNamespace(name);
+    /** The scrub of the shared log takes no last snapshots. */
+    @Test
+    void theScrubSavesTheStateOfANodeWhoseLogIsDamaged() throws Exception {
         try (TestNodes nodes = filled(1, "raft")) {
-            KvReplica replica = namespace.replica(nodes, 1);
             flip(file(1, SEGMENT), value(2));
 
-            assertThat(TestedNamespace.failureOf(replica).message()).contains(SEGMENT);
+            NodeStop stop = nodes.node(1).stopped().toCompletableFuture().get(1, TimeUnit.MINUTES);
+
+            assertThat(stop.message()).contains(SEGMENT);
             KvClientConfig shortTimeout =
                     new KvClientConfig(List.of(nodes.address(1)), Duration.ofMillis(300), false);
-            if (namespace.isDefault()) {
-                try (KvClient client = KvClient.create(shortTimeout)) {
-                    assertThatThrownBy(
-                                    () ->
-                                            client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY)
-                                                    .join())
-                            .hasCauseInstanceOf(KvClientException.class);
-                }
+            try (KvClient client = KvClient.create(shortTimeout)) {
+                assertThatThrownBy(
+                                () ->
+                                        client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY)
+                                                .join())
+                        .hasCauseInstanceOf(KvClientException.class);
             }
-            namespace.restart(nodes, 1, replica);
-            assertHasAllKeys(nodes.node(1));
+            nodes.stop(1);
+            assertHasAllKeys(nodes.start(1));
         }
     }
 
@@ -165,8 +163,14 @@ class RepairTest {
             byte[] damaged = Files.readAllBytes(file(1, SEGMENT));
 
             assertThat(namespace.refusalAtStart(nodes, 1))
-                    .contains(SEGMENT, "cannot be repaired", "no peer");
-            assertThat(file(1, SEGMENT)).hasBinaryContent(damaged);
+                    .containsPattern(
+                            namespace.isDefault()
+                                    ? SEGMENT + ".*cannot be repaired.*no peer"
+                                    : "damaged.*salvage --namespace shop");
+            // The shared log is written again, for the other namespaces.
+            if (namespace.isDefault()) {
+                assertThat(file(1, SEGMENT)).hasBinaryContent(damaged);
+            }
         }
     }
 
