@@ -83,8 +83,10 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
         requireConsent(node, depending);
         if (hasLostLog) {
             admin.namespaces().replaceLog(node);
-            namespaces.awaitRebuilt(node, timeout);
-            return new Result("has replaced its replicas of namespaces", admin.members());
+            if (votes || staysLearner) {
+                namespaces.awaitRebuilt(node, timeout);
+                return new Result("has replaced its replicas of namespaces", admin.members());
+            }
         }
         if (isLost) {
             demoteAndRestart(admin, node, ifVersion, managed);

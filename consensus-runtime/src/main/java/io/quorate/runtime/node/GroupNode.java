@@ -454,11 +454,16 @@ public final class GroupNode implements ReplicaRuntime.Node {
             }
             failure = why;
         }
-        LOG.error(
-                "node {} stops{}: {}",
-                node.self(),
-                why instanceof ConsensusError.Corrupt ? ", and a restart repairs what it can" : "",
-                why.message());
+        // The owner of a nested node has its own way out of a lost log.
+        if (!(gate instanceof NestedTransport && why instanceof ConsensusError.Amnesia)) {
+            LOG.error(
+                    "node {} stops{}: {}",
+                    node.self(),
+                    why instanceof ConsensusError.Corrupt
+                            ? ", and a restart repairs what it can"
+                            : "",
+                    why.message());
+        }
         loop.stop();
         failRepairs(why);
         node.control()

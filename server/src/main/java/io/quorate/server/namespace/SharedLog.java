@@ -41,6 +41,11 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 @Replicated
 final class SharedLog {
+    /**
+     * The peers have reported their replicas by this attempt to open, after about three seconds.
+     */
+    private static final int ATTEMPTS_FOR_REPORTS = 60;
+
     private final NodeConfig config;
     private final int self;
     private final LogFiles files;
@@ -55,6 +60,8 @@ final class SharedLog {
 
     /** The read that confirms an operator's replacement, or the change that uses it up. */
     private @Nullable CompletableFuture<NamespaceCatalog> replacing;
+
+    private int attemptsWithoutQuorums;
 
     @Inject
     SharedLog(
@@ -108,6 +115,9 @@ final class SharedLog {
                 && !files.exists()
                 && catalog.known().containsLogs(self)
                 && !mayGiveUp()) {
+            if (++attemptsWithoutQuorums < ATTEMPTS_FOR_REPORTS) {
+                return Optional.empty();
+            }
             throw new LogIdentity.LostException("is missing");
         }
         if (numbering == null || numbering.isCompletedExceptionally()) {
