@@ -46,6 +46,7 @@ final class NamespaceWorld implements SimServer {
 
     private static final KeptWindow WINDOW = new KeptWindow(10, 1 << 12);
     private static final Programs PROGRAMS = Programs.of(new CatalogProgram(), new UsersProgram());
+    private static final List<Mishap.Kind> MISHAPS = List.of(Mishap.Kind.values());
     private static final long SERVING_MILLIS_MAX = 20_000;
 
     /** What the world waits for. */
@@ -90,10 +91,7 @@ final class NamespaceWorld implements SimServer {
         this.random = new SimRandom(seed).split("namespaces");
         this.operator = new NamespaceOperator(this, random.split("operator"));
         this.mishap =
-                new Mishap(
-                        this,
-                        operator.commands,
-                        Mishap.Kind.values()[(int) (seed % Mishap.Kind.values().length)]);
+                new Mishap(this, operator.commands, MISHAPS.get((int) (seed % MISHAPS.size())));
         this.favoursSingleReplicas = seed % 4 == 3;
         this.movesAtRest = favoursSingleReplicas ? 2 : 1;
         this.snapshotChance = random.chance(0.5) ? 0.02 : 0;
