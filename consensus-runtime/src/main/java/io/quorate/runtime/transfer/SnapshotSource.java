@@ -8,18 +8,19 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Serves chunks of this node's snapshots to the {@link SnapshotFetcher}s of peers. It keeps one
- * stream open for each peer, so a transfer can finish even if a newer snapshot replaces the one
- * being read.
+ * stream open for each peer and log, so a transfer can finish even if a newer snapshot replaces the
+ * one being read.
  *
  * <p>Not thread-safe. Its methods block on the disk.
  */
@@ -30,24 +31,27 @@ public final class SnapshotSource {
     /** A stream that no request has used for this long is closed. */
     private static final long IDLE_NANOS = 30_000_000_000L;
 
+    private record Transfer(NodeId peer, int log) {}
+
     /** One peer's open snapshot. It keeps the last chunk, in case the peer retries its request. */
     private static final class Reader {
-        private final int log;
         private final SnapshotInfo snapshot;
         private final InputStream in;
         private long chunkOffset;
         private Bytes chunk = Bytes.EMPTY;
         private long usedNanos;
 
-        Reader(int log, SnapshotInfo snapshot, InputStream in) {
-            this.log = log;
+        Reader(SnapshotInfo snapshot, InputStream in) {
             this.snapshot = snapshot;
             this.in = in;
         }
 
-        boolean canServe(int requestedLog, ChunkRequest request) {
-            return requestedLog == log
-                    && request.position() == snapshot.position()
+        boolean hasEnded() {
+            return chunkOffset + chunk.size() == snapshot.size();
+        }
+
+        boolean canServe(ChunkRequest request) {
+            return request.position() == snapshot.position()
                     && (request.offset() == chunkOffset
                             || request.offset() == chunkOffset + chunk.size());
         }
@@ -62,7 +66,7 @@ public final class SnapshotSource {
     }
 
     private final int chunkBytes;
-    private final Map<NodeId, Reader> readers = new TreeMap<>();
+    private final Map<Transfer, Reader> readers = new LinkedHashMap<>();
 
     /**
      * @param chunkBytes the maximum size of a chunk
@@ -91,11 +95,11 @@ public final class SnapshotSource {
      */
     public Bytes read(
             NodeId peer, int log, SnapshotStore store, ChunkRequest request, long nowNanos) {
+        Transfer transfer = new Transfer(peer, log);
         try {
-            Reader reader = readers.get(peer);
-
-            if (reader == null || !reader.canServe(log, request)) {
-                reader = open(peer, log, store, request);
+            Reader reader = readers.get(transfer);
+            if (reader == null || !reader.canServe(request)) {
+                reader = open(transfer, store, request);
             }
             if (reader == null) {
                 return Bytes.EMPTY;
@@ -108,7 +112,7 @@ public final class SnapshotSource {
                     request.position(),
                     peer,
                     e.getMessage());
-            close(peer);
+            close(transfer);
             return Bytes.EMPTY;
         }
     }
@@ -117,7 +121,7 @@ public final class SnapshotSource {
      * Opens the requested snapshot at the requested offset, or returns null if it is not the
      * current one or has no byte there, as for a probe.
      */
-    private @Nullable Reader open(NodeId peer, int log, SnapshotStore store, ChunkRequest request)
+    private @Nullable Reader open(Transfer transfer, SnapshotStore store, ChunkRequest request)
             throws IOException {
         SnapshotInfo snapshot = offer(store, request.position()).orElse(null);
         if (snapshot == null
@@ -126,9 +130,11 @@ public final class SnapshotSource {
                 || request.offset() >= snapshot.size()) {
             return null;
         }
-        close(peer);
-        Reader reader = new Reader(log, snapshot, store.open(snapshot));
-        readers.put(peer, reader);
+        close(transfer);
+        // A peer may repair thousands of groups, one after the other.
+        closeIf((other, reader) -> other.peer().equals(transfer.peer()) && reader.hasEnded());
+        Reader reader = new Reader(snapshot, store.open(snapshot));
+        readers.put(transfer, reader);
         reader.in.skipNBytes(request.offset());
         reader.chunkOffset = request.offset();
         return reader;
@@ -141,23 +147,27 @@ public final class SnapshotSource {
 
     /** Closes idle streams, so that replaced snapshots can be deleted. Call it periodically. */
     public void closeIdle(long nowNanos) {
-        new TreeMap<>(readers)
+        closeIf((transfer, reader) -> nowNanos - reader.usedNanos > IDLE_NANOS);
+    }
+
+    private void closeIf(BiPredicate<Transfer, Reader> which) {
+        new LinkedHashMap<>(readers)
                 .forEach(
-                        (peer, reader) -> {
-                            if (nowNanos - reader.usedNanos > IDLE_NANOS) {
-                                close(peer);
+                        (transfer, reader) -> {
+                            if (which.test(transfer, reader)) {
+                                close(transfer);
                             }
                         });
     }
 
-    private void close(NodeId peer) {
-        Reader reader = readers.remove(peer);
+    private void close(Transfer transfer) {
+        Reader reader = readers.remove(transfer);
         try {
             if (reader != null) {
                 reader.in.close();
             }
         } catch (IOException e) {
-            LOG.debug("the snapshot that node {} has read cannot be closed", peer, e);
+            LOG.debug("the snapshot that node {} has read cannot be closed", transfer.peer(), e);
         }
     }
 

@@ -98,6 +98,19 @@ class SnapshotFetcherTest {
     }
 
     @Test
+    void aPeerKeepsAStreamForEachLogUntilItHasReadAll() throws IOException {
+        take(10, "the older state");
+        source.read(CLIENT, 1, from, new Request(10, 0), now);
+        source.read(CLIENT, 2, from, new Request(10, 14), now);
+        source.read(CLIENT, 3, from, new Request(10, 0), now);
+        take(20, "the newer state");
+
+        assertThat(source.read(CLIENT, 1, from, new Request(10, 7), now).toUtf8())
+                .isEqualTo("er stat");
+        assertThat(source.read(CLIENT, 2, from, new Request(10, 14), now).toUtf8()).isEmpty();
+    }
+
+    @Test
     void failsWhenTheSourceNoLongerHasIt() throws IOException {
         SnapshotFetcher fetcher = fetcher(take(10, "the older state"));
         take(20, "the newer state");
