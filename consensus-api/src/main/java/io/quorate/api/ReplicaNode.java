@@ -132,11 +132,13 @@ public final class ReplicaNode implements AutoCloseable {
     }
 
     /**
-     * Opens one of the {@link #groups}, after a restart or after its replica was closed. If its
-     * snapshot is damaged, this blocks until a peer has supplied one, or the thread is interrupted.
+     * Opens one of the {@link #groups}, after a restart or after its replica was closed. If its log
+     * or snapshot is damaged, this blocks until a peer has supplied what is lost, or the thread is
+     * interrupted.
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if the group is open, or if
-     *     its closed replica is still in a call of its state machine
+     *     its closed replica is still in a call of its state machine; with {@link
+     *     ConsensusError.Corrupt} if it is damaged, and has no other member
      */
     public Replica open(int group, StateMachine stateMachine) {
         return opened(group, stateMachine, () -> node.open(group, stateMachine));

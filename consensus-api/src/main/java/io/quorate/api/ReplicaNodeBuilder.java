@@ -172,8 +172,8 @@ public final class ReplicaNodeBuilder {
     }
 
     /**
-     * Starts the node, without opening any of its groups. A damaged log is repaired first, as in
-     * {@link ReplicaBuilder#start}.
+     * Starts the node, without opening any of its groups. A damaged log is rewritten first, and a
+     * group that has lost commands fetches them in {@link ReplicaNode#open}.
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if a name, a setting or an
      *     address is wrong, before anything is opened; otherwise with the error of the part that
