@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.LogListener;
+import io.quorate.api.MembershipChange;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.ReplicaNode;
 import io.quorate.it.ReplicaGroup.Journal;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -133,6 +135,28 @@ class GroupRepairTest {
         cluster.reopen(1);
         join(opened);
         assertThat(cluster.commandsAt(3, 2)).containsExactly("lost twice");
+    }
+
+    @Test
+    void aDamagedGroupThatHasMissedAnEngineChangeJoinsAgain() throws IOException {
+        cluster.stop(3);
+        join(cluster.submit(1, 0, "meanwhile"));
+        join(cluster.replica(1, 0).admin().changeEngine("paxos", Map.of()));
+        assertThat(FileDamage.overwrite(cluster.folder(3), "precious command")).isPositive();
+        ReplicaNode node = cluster.start(3);
+        assertThat(cluster.commandsAt(1, 0)).hasSize(3);
+
+        long version = cluster.replica(1, 0).engine().status().membership().version();
+        cluster.node(1)
+                .changeMembers(
+                        0,
+                        new MembershipChange(version, cluster.members(1, 2)),
+                        NodeCluster.PATIENCE);
+        node.remove(0);
+        node.join(0, cluster.members(1, 2), cluster.newJournal(3, 0), NodeCluster.PATIENCE);
+
+        assertThat(cluster.commandsAt(3, 0))
+                .containsExactly("precious command", "later", "meanwhile");
     }
 
     @Test

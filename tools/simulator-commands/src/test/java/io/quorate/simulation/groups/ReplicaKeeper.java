@@ -3,7 +3,10 @@ package io.quorate.simulation.groups;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime;
+import io.quorate.runtime.generation.ChangeStep;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaKeeper {
     private static final double CLOSE_CHANCE = 0.003;
     private static final long CLOSED_MILLIS = 600;
+    private static final long REPAIR_MILLIS_MAX = 25_000;
 
     private final GroupWorld world;
     private final SimHost host;
@@ -26,10 +30,11 @@ final class ReplicaKeeper {
     private final SimRandom random;
     private @Nullable ReplicaClient client;
 
-    /** A join, a change of members or the repair of a snapshot. */
+    /** A join, a change of members or a repair. */
     private CompletableFuture<?> awaited = CompletableFuture.allOf();
 
     private long closedUntilMillis;
+    private long repairDueMillis;
     private boolean hasJoined;
 
     ReplicaKeeper(
@@ -49,17 +54,23 @@ final class ReplicaKeeper {
 
     /** Takes the next step. Throws the error of a replica that has failed. */
     void poll(GroupPlan plan) {
-
         GroupPlan own = stored.get(plan.number);
         if (own != null && (!own.equals(plan) || !plan.belongsOn(host.id()))) {
             close();
             host.log("removes group " + plan.number);
             node.remove(plan.number);
             stored.remove(plan.number);
+            if (host.id().equals(plan.unrepaired)) {
+                plan.unrepaired = null;
+                plan.move = new GroupPlan.Move(host.id(), host.id());
+                world.count("rebuilds");
+            }
         }
         if (client != null) {
             client.act();
+            noteGeneration(plan, client.group());
             move(plan, client.group());
+            evictUnrepaired(plan, client.group());
             if (!host.haveFaultsStopped() && random.chance(CLOSE_CHANCE)) {
                 close();
                 closedUntilMillis = host.worldMillis() + random.exponential(CLOSED_MILLIS);
@@ -69,7 +80,39 @@ final class ReplicaKeeper {
                 && host.worldMillis() >= closedUntilMillis) {
             stored.put(plan.number, plan);
             open(plan);
+        } else if (plan.isVoter(host.id())
+                && plan.move == null
+                && host.haveFaultsStopped()
+                && !awaited.isDone()
+                && host.worldMillis() > repairDueMillis) {
+            plan.unrepaired = host.id();
         }
+    }
+
+    private void noteGeneration(GroupPlan plan, ReplicaRuntime.Group group) {
+        if (group.engine() instanceof SwitchableEngine engine && engine.step() == ChangeStep.NONE) {
+            engine.generation().ifPresent(now -> plan.generations.put(host.id(), now.number()));
+        }
+    }
+
+    /** No peer can repair the log of a dropped generation. Every other repair must succeed. */
+    private void evictUnrepaired(GroupPlan plan, ReplicaRuntime.Group group) {
+        NodeId damaged = plan.unrepaired;
+        if (damaged == null
+                || !plan.isVoter(damaged)
+                || !plan.isLeftBehind(damaged)
+                || !leads()
+                || !awaited.isDone()) {
+            return;
+        }
+        List<Member> others =
+                plan.members.stream().filter(member -> !member.id().equals(damaged)).toList();
+        awaited =
+                node.requestChange(
+                                plan.number,
+                                new MembershipChange(
+                                        group.engine().status().membership().version(), others))
+                        .thenRun(() -> plan.members = others);
     }
 
     private void close() {
@@ -101,6 +144,7 @@ final class ReplicaKeeper {
                     node.repair(plan.number)
                             .filter(repair -> host.isDamaged())
                             .orElseThrow(() -> e);
+            repairDueMillis = host.worldMillis() + REPAIR_MILLIS_MAX;
             world.count("repairs");
         }
         if (plan.founders.stream().anyMatch(founder -> founder.id().equals(host.id()))) {
@@ -126,8 +170,9 @@ final class ReplicaKeeper {
                 host.nodes().stream()
                         .filter(
                                 member ->
-                                        plan.belongsOn(member.id())
-                                                && !member.id().equals(move.from()))
+                                        plan.isTarget(member.id())
+                                                || (plan.isVoter(member.id())
+                                                        && !member.id().equals(move.from())))
                         .toList();
         awaited =
                 node.requestChange(
