@@ -39,6 +39,7 @@ public final class SharedRepair {
     private static final Logger LOG = LoggerFactory.getLogger(SharedRepair.class);
 
     private static final Duration SCRUB_TICK = Duration.ofSeconds(2);
+    private static final Duration REMINDER_PERIOD = Duration.ofSeconds(20);
 
     private final SharedParts node;
     private final CatalogLogs logs;
@@ -240,7 +241,26 @@ public final class SharedRepair {
         CompletableFuture<Void> fetched =
                 search.apply(node.peers().all().stream().map(PeerNode::id).toList(), progress);
         fetched.whenComplete((done, failure) -> node.peers().replaceMembers(members, List.of()));
+        remindUntil(
+                fetched,
+                () ->
+                        progress.accept(
+                                "still waits for "
+                                        + missing
+                                        + "; start its other members. If they serve, and have changed the engine since, this node must leave the members, remove the group, and join it again"));
         return Optional.of(fetched);
+    }
+
+    private void remindUntil(CompletableFuture<Void> end, Runnable reminder) {
+        node.control()
+                .loopAfter(
+                        REMINDER_PERIOD.toNanos(),
+                        () -> {
+                            if (!end.isDone()) {
+                                reminder.run();
+                                remindUntil(end, reminder);
+                            }
+                        });
     }
 
     void close() {

@@ -30,7 +30,6 @@ import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -86,9 +85,6 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
     private final RecurringTask recording;
     private final ScrubPace pace;
 
-    /** The thread that starts the nested node, which a repair may hold up. Guarded by itself. */
-    private final Set<Thread> starting = new HashSet<>();
-
     private volatile @Nullable Running running;
 
     /** Whether replicas may run on the open log. */
@@ -138,7 +134,6 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
 
     @Override
     public void start() {
-
         opener.catalog().onChange(() -> task.runWithin(0));
         task.runWithin(0);
     }
@@ -196,7 +191,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             if (millisSince(restartNanos) < 0) {
                 return -millisSince(restartNanos);
             }
-            Optional<NestedNode> node = openUnlessStopped();
+            Optional<NestedNode> node = openLog();
             if (node.isEmpty()) {
                 return awaitStart(
                         SharedLog.problem(
@@ -209,13 +204,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
         }
     }
 
-    private Optional<NestedNode> openUnlessStopped() throws IOException {
-        synchronized (starting) {
-            if (isStopped) {
-                throw new ConsensusError.Closed().asException();
-            }
-            starting.add(Thread.currentThread());
-        }
+    private Optional<NestedNode> openLog() throws IOException {
         AtomicBoolean hasEnded = new AtomicBoolean();
         scheduler.after(
                 START_MILLIS_MAX,
@@ -230,10 +219,6 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             return log.open();
         } finally {
             hasEnded.set(true);
-            synchronized (starting) {
-                starting.clear();
-                Thread.interrupted();
-            }
         }
     }
 
@@ -424,10 +409,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
 
     @Override
     public void stop() {
-        synchronized (starting) {
-            isStopped = true;
-            starting.forEach(Thread::interrupt);
-        }
+        isStopped = true;
         Running now = running;
         if (now != null) {
             now.node()
