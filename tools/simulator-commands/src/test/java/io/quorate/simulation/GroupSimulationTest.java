@@ -87,6 +87,12 @@ class GroupSimulationTest {
                         "record = log.read(lsn);",
                         "record = log.read(log.firstLsn());"),
                 new PlantedMistake(
+                                "an engine runs on a log with gaps",
+                                "node/GroupNode",
+                                "repair.requireNoGaps(number);",
+                                "")
+                        .soakOnly(),
+                new PlantedMistake(
                         "a stale read does not count the sleep",
                         "host/GroupSleep",
                         "return slept.tighten(stale, awakeTicks);",

@@ -29,6 +29,9 @@ class VersionedStoreRaceTest {
     private static final Programs PROGRAMS = Programs.of();
     private static final int RESTORED = 7;
 
+    /** The version whose value needs a new segment, and so replaces the window. */
+    private static final int LARGE = 4;
+
     @RaceTest(
             @Planted(
                     in = VersionHistory.class,
@@ -42,7 +45,7 @@ class VersionedStoreRaceTest {
                     concurrently(
                             () -> {
                                 put(store, 3);
-                                put(store, 4);
+                                put(store, LARGE);
                             },
                             () -> readPresent(store),
                             () -> readHistory(store));
@@ -126,11 +129,12 @@ class VersionedStoreRaceTest {
 
     /** Each version writes its own number. */
     private static void put(VersionedStore store, long version) {
+        byte[] value = new byte[version == LARGE ? 32 << 10 : 1];
+        value[0] = (byte) version;
         apply(
                 store,
                 version,
-                new KvCommand.Write(
-                        new KvOperation.Put(FAMILY, KEY, Bytes.wrap(new byte[] {(byte) version}))));
+                new KvCommand.Write(new KvOperation.Put(FAMILY, KEY, Bytes.wrap(value))));
     }
 
     private static long number(Optional<Bytes> value) {
