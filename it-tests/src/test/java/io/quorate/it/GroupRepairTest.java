@@ -8,9 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.LogListener;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.ReplicaNode;
 import io.quorate.it.ReplicaGroup.Journal;
+import io.quorate.runtime.generation.EngineChange;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.node.StoppedReplica;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,6 +137,29 @@ class GroupRepairTest {
         cluster.reopen(1);
         join(opened);
         assertThat(cluster.commandsAt(3, 2)).containsExactly("lost twice");
+    }
+
+    @Test
+    void aDamagedGroupThatHasMissedAnEngineChangeJoinsAgain() throws IOException {
+        cluster.stop(3);
+        join(cluster.submit(1, 0, "meanwhile"));
+        SwitchableEngine leader = (SwitchableEngine) cluster.replica(cluster.leader(0), 0).engine();
+        join(leader.changeEngine(EngineChange.to("paxos").without(Set.of(NodeId.of(3)))));
+        assertThat(FileDamage.overwrite(cluster.folder(3), "precious command")).isPositive();
+        ReplicaNode node = cluster.start(3);
+        assertThat(cluster.commandsAt(1, 0)).hasSize(3);
+
+        long version = cluster.replica(1, 0).engine().status().membership().version();
+        cluster.node(1)
+                .changeMembers(
+                        0,
+                        new MembershipChange(version, cluster.members(1, 2)),
+                        NodeCluster.PATIENCE);
+        node.remove(0);
+        node.join(0, cluster.members(1, 2), cluster.newJournal(3, 0), NodeCluster.PATIENCE);
+
+        assertThat(cluster.commandsAt(3, 0))
+                .containsExactly("precious command", "later", "meanwhile");
     }
 
     @Test
