@@ -216,7 +216,7 @@ class NamespaceBackupsTest {
                 .doesNotContain("intact");
         assertThat(offline(verify + " --json").json().get("intact")).isEqualTo(false);
         assertThat(succeeded(offline(verify + " --namespace default")).out())
-                .contains("verifies each: shop");
+                .contains("verifies each: jobs, shop");
 
         DurableFiles.deleteTree(archiveOf("shop"));
         assertThat(offline(verify).out())
