@@ -90,7 +90,9 @@ public final class StatusJson {
             object.put("group", reply.getGroup());
         }
         if (!reply.getNamespaceName().isEmpty()) {
-            object.put("namespace", reply.getNamespaceName());
+            object.put("namespace", reply.getNamespaceName())
+                    .put("namespaceBytes", reply.getNamespaceBytes())
+                    .put("quotaBytes", reply.getQuotaBytes());
         }
         if (!reply.getDigest().isEmpty()) {
             object.put("digest", Bytes.copyOf(reply.getDigest().toByteArray()).toHex())
@@ -109,7 +111,8 @@ public final class StatusJson {
                         "snapshotAgeMillis",
                         orNull(backup.hasSnapshotAgeMillis(), backup.getSnapshotAgeMillis()))
                 .put("spoolBytes", backup.getSpoolBytes())
-                .put("problem", backup.getProblem().isEmpty() ? null : backup.getProblem());
+                .put("problem", backup.getProblem().isEmpty() ? null : backup.getProblem())
+                .put("oldKeyMillis", orNull(backup.hasOldKeyMillis(), backup.getOldKeyMillis()));
     }
 
     static List<Json> concerns(List<Concern> concerns) {
