@@ -11,7 +11,9 @@ import io.quorate.cli.command.Warning;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.StagedFile;
+import io.quorate.server.backup.NamespaceArchive;
 import io.quorate.server.catalog.CatalogInBackup;
+import io.quorate.server.placement.RestoredCatalog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -103,6 +105,29 @@ public final class ArchivedCluster {
                         .findFirst()
                         .orElse(backup().info().timeMillis());
         return new RestorePoint.Time(Instant.ofEpochMilli(millis));
+    }
+
+    /**
+     * Of a namespace's archives from before and after a restore of its cluster, keeps the one for a
+     * point.
+     */
+    public static List<Archive> current(List<Archive> archives, RestorePoint point)
+            throws IOException {
+        List<Archive> kept = new ArrayList<>(archives);
+        for (Archive before : archives) {
+            for (Archive after : archives) {
+                Optional<Long> restored =
+                        idOf(before).map(id -> RestoredCatalog.newId(id, after.id().cluster()));
+                if (restored.isPresent() && restored.equals(idOf(after))) {
+                    kept.remove(hasSnapshotBy(after, point) ? before : after);
+                }
+            }
+        }
+        return kept;
+    }
+
+    private static Optional<Long> idOf(Archive archive) {
+        return NamespaceArchive.of(archive.id()).map(NamespaceArchive::id);
     }
 
     private static boolean hasSnapshotBy(Archive archive, RestorePoint point) throws IOException {

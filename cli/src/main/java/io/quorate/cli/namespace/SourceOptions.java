@@ -5,6 +5,7 @@ import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.backup.archive.Archive;
 import io.quorate.cli.backup.ArchiveOptions;
+import io.quorate.cli.backup.ArchivedCluster;
 import io.quorate.cli.backup.BackupInput;
 import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.backup.LiveBackup;
@@ -162,15 +163,21 @@ final class SourceOptions {
             throws IOException {
         try (BackupStore store = archive.store(location, config);
                 StagedFile staged = new StagedFile(target);
-                OpenArchive open = archive.open(archiveIn(store, running, err), err)) {
+                OpenArchive open = archive.open(archiveIn(store, at, running, err), err)) {
             open.save(at, staged);
         }
     }
 
     /** Of several namespaces with the name, the running one is meant. */
-    private Archive archiveIn(BackupStore store, Optional<Namespace> running, PrintWriter err)
+    private Archive archiveIn(
+            BackupStore store, RestorePoint at, Optional<Namespace> running, PrintWriter err)
             throws IOException {
-        List<Archive> named = store.archives(archive.of(), OptionalInt.empty(), further());
+        List<Archive> named =
+                ArchivedCluster.current(
+                        store.archives(archive.of(), OptionalInt.empty(), further()), at);
+        if (named.size() == 1) {
+            return named.get(0);
+        }
         List<Archive> own =
                 named.stream()
                         .filter(
@@ -179,7 +186,7 @@ final class SourceOptions {
                                                 .map(NamespaceArchive::id)
                                                 .equals(running.map(Namespace::getId)))
                         .toList();
-        if (named.size() == 1 || own.size() != 1) {
+        if (own.size() != 1) {
             return store.archive(archive.of(), OptionalInt.empty(), further());
         }
         Warning.print(

@@ -32,31 +32,28 @@ class WholeClusterRestoreTest {
     @TempDir static Path shared;
 
     private static Instant idle = Instant.EPOCH;
+    private static String recipient = "";
     private static long positionBeforeLast;
 
     @TempDir Path directory;
 
     @BeforeAll
     static void loseACluster() throws IOException {
-        String recipient =
+        recipient =
                 succeeded(Cli.run("cluster", "backup", "keygen", shared + "/key")).out().strip();
         try (FolderCluster old = new FolderCluster(shared.resolve("old"))) {
-            Files.writeString(
-                    old.folder().config(),
-                    "[backup]%nfolder = '%s/store'%nrecipients = '%s'%nlog_interval = '50ms'%n"
-                            .formatted(shared, recipient),
-                    StandardOpenOption.APPEND);
+            backUp(old, shared);
             old.start(1, 2, 3);
             ok(old, "kv put greeting hello");
             ok(old, "namespace create shop --quota 77MiB --history-versions 2000");
             ok(old, "namespace create solo --replicas 1");
             ok(old, "namespace create unused --replicas 1");
             ok(old, "user add alice --role write --namespace shop --save " + shared + "/alice");
-            awaitBackups();
+            awaitBackups(shared, "old");
             ok(old, "kv put first 1 --namespace shop");
 
             ok(old, "kv put only 1 --namespace solo");
-            awaitBackups();
+            awaitBackups(shared, "old");
             positionBeforeLast =
                     ((Number) ok(old, "kv put mistake 1 --json").json().get("version")).longValue()
                             - 1;
@@ -64,17 +61,28 @@ class WholeClusterRestoreTest {
             ok(old, "cluster switch-engine paxos --namespace shop");
             idle = Instant.now().plusMillis(500);
             TestNodes.await(() -> Instant.now().isAfter(idle));
-            awaitBackups();
+            awaitBackups(shared, "old");
         }
     }
 
-    /** Waits until all archives reach the present. */
-    private static void awaitBackups() {
+    private static void backUp(FolderCluster cluster, Path parent) throws IOException {
+        Files.writeString(
+                cluster.folder().config(),
+                "[backup]%nfolder = '%s/store'%nrecipients = '%s'%nlog_interval = '50ms'%n"
+                        .formatted(parent, recipient),
+                StandardOpenOption.APPEND);
+    }
+
+    /** Waits until all archives of a cluster reach the present. */
+    private static void awaitBackups(Path parent, String cluster) {
         long now = System.currentTimeMillis();
         TestNodes.await(
                 () -> {
-                    try (FolderStore store = new FolderStore(shared.resolve("store"))) {
-                        List<ArchiveId> all = ArchiveId.allIn(store);
+                    try (FolderStore store = new FolderStore(parent.resolve("store"))) {
+                        List<ArchiveId> all =
+                                ArchiveId.allIn(store).stream()
+                                        .filter(id -> id.cluster().equals(cluster))
+                                        .toList();
                         for (ArchiveId id : all) {
                             Archive archive = new Archive(store, id);
                             Coverage coverage = Coverage.of(archive, SnapshotSurvey.of(archive));
@@ -187,6 +195,27 @@ class WholeClusterRestoreTest {
             next.ok("cluster", "recover", "--yes", "--timeout", "1");
             next.found(1);
             assertThat(keysOf(next, "shop")).contains("first", "newer");
+        }
+    }
+
+    @Test
+    void aRestoredNamespaceIsCreatedAgainFromTheBackupsOfEitherCluster() throws IOException {
+        try (FolderCluster next = next(1)) {
+            backUp(next, directory);
+            succeeded(restore(next, "--at latest"));
+            next.start(1);
+            keysOf(next, "shop");
+            ok(next, "kv put newer 1 --namespace shop");
+            awaitBackups(directory, "next");
+            ok(next, "namespace delete shop --yes");
+
+            String from =
+                    " --from shop --backups %s/store --identity %s/key --at "
+                            .formatted(directory, shared);
+            ok(next, "namespace create before" + from + idle);
+            ok(next, "namespace create shop" + from + "latest");
+            assertThat(keysOf(next, "before")).contains("last").doesNotContain("newer");
+            assertThat(keysOf(next, "shop")).contains("last", "newer");
         }
     }
 

@@ -42,7 +42,7 @@ public record Reach(Verdict verdict, Instant until) {
     }
 
     /** For a state after which its archive has nothing. */
-    public static Reach ofEnd(
+    private static Reach ofEnd(
             long position, long timeMillis, Optional<Heartbeat> last, RestorePoint point) {
         if (last.filter(heartbeat -> heartbeat.position() > position).isPresent()) {
             return new Reach(Verdict.LOST, Instant.ofEpochMilli(timeMillis));

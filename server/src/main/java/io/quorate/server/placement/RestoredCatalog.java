@@ -63,7 +63,7 @@ public final class RestoredCatalog {
         List<Integer> placed = place(old, backup.info().size());
         Namespace.Builder entry =
                 old.toBuilder()
-                        .setId(newId(old))
+                        .setId(newId(old.getId(), cluster.name()))
                         .setEngine(engine)
                         .setPhase(Namespace.Phase.FOUNDING)
                         .clearReady()
@@ -83,10 +83,12 @@ public final class RestoredCatalog {
         return entry.build();
     }
 
-    /** Another ID tells its new backups from the old ones in the same store. */
-    private long newId(Namespace old) {
-        long hash =
-                Hashing.sha256().hashUnencodedChars(cluster.name() + " " + old.getId()).asLong();
+    /**
+     * The ID of a namespace that is restored into a cluster. It tells its new backups from the old
+     * ones in the same store.
+     */
+    public static long newId(long old, String cluster) {
+        long hash = Hashing.sha256().hashUnencodedChars(cluster + " " + old).asLong();
         return Math.max(1, hash >>> 1);
     }
 
