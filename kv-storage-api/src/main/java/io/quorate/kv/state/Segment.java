@@ -1,6 +1,7 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -42,7 +43,7 @@ final class Segment {
 
     private static final long ODD_FACTOR = 0x9E37_79B9_7F4A_7C15L;
 
-    private static final Write.Kind[] KINDS = Write.Kind.values();
+    private static final List<Write.Kind> KINDS = List.of(Write.Kind.values());
 
     // The fields of a row. PREVIOUS is the previous write of the same key in this segment, or NONE.
     // IMAGE and END are offsets in the data, where a key begins at the END of the write before.
@@ -136,7 +137,7 @@ final class Segment {
         int row = index * ROW_BYTES;
         rows.putLong(row + VERSION, version);
         rows.putLong(row + INCARNATION, incarnation);
-        rows.putInt(row + KIND, kind.ordinal());
+        rows.putInt(row + KIND, KINDS.indexOf(kind));
         rows.putInt(row + IMAGE, begin + key.size());
         rows.putInt(row + END, begin + key.size() + image.size());
         if (index == 0) {
@@ -231,7 +232,7 @@ final class Segment {
     }
 
     Write.Kind kind(int index) {
-        return KINDS[rows.getInt(index * ROW_BYTES + KIND)];
+        return KINDS.get(rows.getInt(index * ROW_BYTES + KIND));
     }
 
     int previous(int index) {
