@@ -12,11 +12,11 @@ import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.server.thread.Scheduler;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -28,15 +28,26 @@ import org.jspecify.annotations.Nullable;
  * Checks the passwords of all namespaces of a node, and slows guessing. Only the scheduler's thread
  * uses this state.
  *
- * <p>The logins of one user from one address form a queue, which pauses after each wrong password.
- * A password that was right before needs no second hash, but waits in that queue too: else its
- * quick answer would give it away among many guesses.
+ * <p>The logins of one user from one address form a queue, which pauses after each guess: a wrong
+ * password that is new. A password that was hashed before, right or wrong, needs no second hash and
+ * no pause.
+ *
+ * <p>Invariant: nothing tells one password from another before its turn in the queue, or guesses
+ * could be tried without a pause.
  */
 final class Logins {
 
     static final long FIRST_PAUSE_MILLIS = 100;
     static final long PAUSE_MILLIS_MAX = 5_000;
-    static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
+    /** Longer than the guesses take that a fresh start gains. */
+    private static final long FORGET_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** From this pause on, only a few logins wait, since each holds a connection. */
+    private static final long LONG_PAUSE_MILLIS = 800;
+
+    private static final int WAITING_IN_LONG_PAUSE_MAX = 4;
 
     private static final int QUEUES_MAX = 10_000;
     private static final int WAITING_MAX = 10_000;
@@ -71,9 +82,17 @@ final class Logins {
             Account account, Bytes sha256, long startNanos, CompletableFuture<KvToken> result) {}
 
     private static final class LoginQueue {
-        final Queue<Attempt> waiting = new ArrayDeque<>();
+        final Deque<Attempt> waiting = new ArrayDeque<>();
         boolean isBusy;
         long pauseMillis;
+        long pausedNanos;
+        int waitingMax = WAITING_MAX;
+
+        void refuseExcess() {
+            while (waiting.size() > waitingMax) {
+                waiting.removeLast().result().completeExceptionally(tooMany());
+            }
+        }
     }
 
     private final Scheduler scheduler;
@@ -117,11 +136,8 @@ final class Logins {
             queues.values().removeIf(queue -> !queue.isBusy);
         }
         LoginQueue queue = queues.computeIfAbsent(source, same -> new LoginQueue());
-        if (queue.waiting.size() >= WAITING_MAX) {
-            attempt.result().completeExceptionally(tooMany());
-            return;
-        }
         queue.waiting.add(attempt);
+        queue.refuseExcess();
         if (!queue.isBusy) {
             serve(source, queue);
         }
@@ -129,14 +145,15 @@ final class Logins {
 
     private void serve(Source source, LoginQueue queue) {
         queue.isBusy = true;
+        queue.waitingMax = WAITING_MAX;
         while (!queue.waiting.isEmpty()) {
             Attempt attempt = queue.waiting.remove();
             Secrets secrets = attempt.account().secrets();
             KvToken token = known.getIfPresent(fingerprint(secrets, attempt));
             if (isTooLate(attempt)) {
                 attempt.result().completeExceptionally(tooMany());
-            } else if (token != null && isRight(attempt, token)) {
-                attempt.result().complete(token);
+            } else if (token != null) {
+                answer(attempt, token);
             } else {
                 hashInTurn(source.address(), secrets, attempt)
                         .whenCompleteAsync(
@@ -157,8 +174,7 @@ final class Logins {
      */
     private CompletableFuture<KvToken> hashInTurn(Bytes address, Secrets secrets, Attempt attempt) {
         String namespace = attempt.account().namespace();
-        Supplier<CompletionStage<KvToken>> task =
-                () -> hash.of(secrets, attempt.sha256(), () -> isTooLate(attempt));
+        Supplier<CompletionStage<KvToken>> task = () -> hashOnce(secrets, attempt);
         CompletableFuture<KvToken> hashed =
                 byAddress
                         .computeIfAbsent(address, same -> new Turns())
@@ -169,45 +185,82 @@ final class Logins {
         return hashed;
     }
 
+    /** Another address may have sent the same password while this one waited. */
+    private CompletionStage<KvToken> hashOnce(Secrets secrets, Attempt attempt) {
+        Bytes fingerprint = fingerprint(secrets, attempt);
+        KvToken token = known.getIfPresent(fingerprint);
+        if (token != null) {
+            return CompletableFuture.completedFuture(token);
+        }
+        return hash.of(secrets, attempt.sha256(), () -> isTooLate(attempt))
+                .thenApply(
+                        derived -> {
+                            known.put(fingerprint, derived);
+                            return derived;
+                        });
+    }
+
     /** The token is null if the attempt was not hashed, which must pause the queue too. */
     private void onHashed(
             Source source, LoginQueue queue, Attempt attempt, @Nullable KvToken token) {
-        if (token != null && isRight(attempt, token)) {
-            known.put(fingerprint(attempt.account().secrets(), attempt), token);
+        if (token == null) {
+            attempt.result().completeExceptionally(tooMany());
+        } else if (answer(attempt, token)) {
             queue.pauseMillis = 0;
-            attempt.result().complete(token);
             serve(source, queue);
             return;
         }
+        pause(source, queue);
+    }
+
+    private void pause(Source source, LoginQueue queue) {
+        long now = scheduler.nanoTime();
+        long lastMillis = now - queue.pausedNanos > FORGET_NANOS ? 0 : queue.pauseMillis;
+        queue.pausedNanos = now;
         queue.pauseMillis =
-                Math.min(PAUSE_MILLIS_MAX, Math.max(FIRST_PAUSE_MILLIS, 2 * queue.pauseMillis));
-        attempt.result()
-                .completeExceptionally(
-                        token == null
-                                ? tooMany()
-                                : refusal(
-                                        "the name or the password is wrong, or the user is disabled"));
+                Math.min(PAUSE_MILLIS_MAX, Math.max(FIRST_PAUSE_MILLIS, 2 * lastMillis));
+        if (queue.pauseMillis >= LONG_PAUSE_MILLIS) {
+            queue.waitingMax = WAITING_IN_LONG_PAUSE_MAX;
+            queue.refuseExcess();
+        }
         scheduler.after(queue.pauseMillis, () -> serve(source, queue));
     }
 
-    private boolean isRight(Attempt attempt, KvToken token) {
-        return attempt.account().secrets().getPasswordsList().contains(Passwords.digest(token));
+    /** Returns whether the password is right. */
+    private static boolean answer(Attempt attempt, KvToken token) {
+        boolean isRight =
+                attempt.account().secrets().getPasswordsList().contains(Passwords.digest(token));
+        if (isRight) {
+            attempt.result().complete(token);
+        } else {
+            attempt.result()
+                    .completeExceptionally(
+                            KvFailure.answer(
+                                    KvErrorCode.UNAUTHENTICATED,
+                                    "the name or the password is wrong, or the user is disabled",
+                                    false));
+        }
+        return isRight;
     }
 
     private boolean isTooLate(Attempt attempt) {
         return scheduler.nanoTime() - attempt.startNanos() > WAIT_NANOS_MAX;
     }
 
+    /** It has the name, since unknown users share a salt, and a quick answer would reveal them. */
     private static Bytes fingerprint(Secrets secrets, Attempt attempt) {
+        Account account = attempt.account();
+        String owner = secrets.getIterations() + " " + account.namespace() + " " + account.user();
         return Passwords.sha256(
-                Bytes.wrap(secrets.getSalt().toByteArray()).concat(attempt.sha256()));
+                Bytes.wrap(secrets.getSalt().toByteArray())
+                        .concat(attempt.sha256())
+                        .concat(Bytes.utf8(owner)));
     }
 
     private static KvFailure tooMany() {
-        return refusal("too many logins are waiting or have failed; try again in some seconds");
-    }
-
-    private static KvFailure refusal(String why) {
-        return KvFailure.answer(KvErrorCode.UNAUTHENTICATED, why, false);
+        return KvFailure.answer(
+                KvErrorCode.OVERLOADED,
+                "too many logins are waiting or have failed; try again in some seconds",
+                false);
     }
 }

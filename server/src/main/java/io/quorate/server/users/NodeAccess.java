@@ -3,7 +3,9 @@ package io.quorate.server.users;
 import io.quorate.admin.access.UserLookup;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.api.Bytes;
+import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.AuditLog;
@@ -115,14 +117,34 @@ public final class NodeAccess implements AccessControl, NodeService {
         CompletionStage<Void> confirmed =
                 isCurrent() ? CompletableFuture.completedFuture(null) : stored.tryToConfirm();
         return confirmed
-                .thenCompose(tried -> check(caller, name, password, hasOnlyPassword))
-                .whenComplete(
-                        (token, failure) -> {
-                            if (failure != null) {
-                                recordRefusal(from, name);
-                            }
+                .thenCompose(
+                        tried -> {
+                            boolean wasCurrent = isCurrent();
+                            return check(caller, name, password, hasOnlyPassword)
+                                    .exceptionally(
+                                            failure -> {
+                                                throw refusal(from, name, failure, wasCurrent);
+                                            });
                         })
                 .thenApply(callers.prefixes()::addTo);
+    }
+
+    /** Only users that are current can prove a password wrong. */
+    private KvFailure refusal(Requester from, String user, Throwable failure, boolean wasCurrent) {
+        if (!isWrong(failure)) {
+            return KvFailure.of(failure);
+        }
+        recordRefusal(from, user);
+        return wasCurrent
+                ? KvFailure.of(failure)
+                : KvFailure.answer(
+                        KvErrorCode.UNAVAILABLE,
+                        "this node does not know the password, but needs a quorum to fetch the current users; try again",
+                        false);
+    }
+
+    private static boolean isWrong(Throwable failure) {
+        return KvFailure.of(failure).detail().getCode().equals(KvErrorCode.UNAUTHENTICATED);
     }
 
     /** A password that is sent alone may carry the prefix, or begin with the same letters. */
@@ -143,7 +165,11 @@ public final class NodeAccess implements AccessControl, NodeService {
                         caller.address(),
                         account,
                         password.slice(namespace.length() + 1, password.size()))
-                .exceptionallyCompose(failure -> logins.check(caller.address(), account, password));
+                .exceptionallyCompose(
+                        failure ->
+                                isWrong(failure)
+                                        ? logins.check(caller.address(), account, password)
+                                        : CompletableFuture.failedFuture(failure));
     }
 
     /** A name that no user has is left out, since it may be a password in the wrong field. */

@@ -6,6 +6,8 @@ import io.quorate.admin.v1.Secrets;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.api.Bytes;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.server.thread.ManualScheduler;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LoginsTest {
@@ -81,7 +85,7 @@ class LoginsTest {
         assertThat(lucky).isNotDone();
         assertThat(logIn("10.0.0.2", "shop", "right")).as("another address").isCompleted();
         scheduler.advance(20_000);
-        assertThat(lucky).isCompletedExceptionally();
+        assertThat(codeOf(lucky)).isEqualTo(KvErrorCode.OVERLOADED);
         assertThat(logIn("10.0.0.1", "shop", "right")).as("after the guessing").isCompleted();
     }
 
@@ -139,5 +143,78 @@ class LoginsTest {
         assertThat(hashed)
                 .containsExactly(
                         Passwords.sha256(Bytes.EMPTY), Passwords.sha256(Bytes.utf8("calm")));
+    }
+
+    private static String codeOf(CompletableFuture<KvToken> login) {
+        return login.handle(
+                        (token, failure) ->
+                                failure == null ? "OK" : KvFailure.of(failure).detail().getCode())
+                .getNow("waits");
+    }
+
+    @Test
+    void repeatedWrongPasswordIsOneGuess() {
+        List<CompletableFuture<KvToken>> stale =
+                Stream.generate(() -> logIn("10.0.0.1", "shop", "old")).limit(250).toList();
+        CompletableFuture<KvToken> right = logIn("10.0.0.1", "shop", "right");
+        scheduler.advance(Logins.FIRST_PAUSE_MILLIS);
+
+        assertThat(right).isCompleted();
+        assertThat(stale).extracting(LoginsTest::codeOf).containsOnly(KvErrorCode.UNAUTHENTICATED);
+        users = withPassword("old");
+        assertThat(logIn("10.0.0.1", "shop", "old")).isCompleted();
+        assertThat(hashes).hasValue(2);
+    }
+
+    @Test
+    void fewGuessesWaitAndThePauseIsForgotten() {
+        List<CompletableFuture<KvToken>> guesses =
+                IntStream.range(0, 250)
+                        .mapToObj(i -> logIn("10.0.0.1", "shop", "guess" + i))
+                        .toList();
+        scheduler.advance(1_000);
+        assertThat(guesses).filteredOn(guess -> !guess.isDone()).hasSize(4);
+
+        scheduler.advance(100_000);
+        logIn("10.0.0.1", "shop", "typo");
+        CompletableFuture<KvToken> right = logIn("10.0.0.1", "shop", "right");
+        scheduler.advance(Logins.FIRST_PAUSE_MILLIS);
+        assertThat(right).isCompleted();
+    }
+
+    @Test
+    void unknownNamesShareNoHash() {
+        logIn("10.0.0.1", "nobody", "guess");
+        logIn("10.0.0.2", "noone", "guess");
+        assertThat(hashes).hasValue(2);
+    }
+
+    @Test
+    void manyAddressesShareTheHashOfOnePassword() {
+        CompletableFuture<KvToken> running = new CompletableFuture<>();
+        Logins slow =
+                new Logins(
+                        scheduler,
+                        (secrets, sha256, isTooLate) -> {
+                            hashes.incrementAndGet();
+                            return running;
+                        });
+        List<CompletableFuture<KvToken>> all =
+                IntStream.range(0, 50)
+                        .mapToObj(
+                                i ->
+                                        slow.check(
+                                                Optional.of(
+                                                        com.google.common.net.InetAddresses
+                                                                .fromInteger(i)),
+                                                account("default", "shop"),
+                                                Bytes.utf8("right")))
+                        .toList();
+        scheduler.advance(0);
+        running.complete(KvToken.of(Passwords.sha256(Bytes.utf8("right")).toHex()));
+        scheduler.advance(0);
+
+        assertThat(all).extracting(LoginsTest::codeOf).containsOnly("OK");
+        assertThat(hashes).hasValue(1);
     }
 }

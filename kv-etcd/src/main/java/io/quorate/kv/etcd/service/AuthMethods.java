@@ -296,14 +296,18 @@ final class AuthMethods {
                 .handle(
                         (token, failure) -> {
                             if (failure != null) {
-                                throw error(
-                                        failure,
-                                        KvErrorCode.UNAUTHENTICATED,
-                                        why -> EtcdException.wrongPassword());
+                                throw loginError(KvFailure.of(failure).detail());
                             }
                             return withHeader(
                                     AuthenticateResponse.newBuilder().setToken(token.secret()));
                         });
+    }
+
+    /** Clients repeat a login only after UNAVAILABLE. */
+    private static EtcdException loginError(ErrorDetail why) {
+        return why.getCode().equals(KvErrorCode.UNAUTHENTICATED)
+                ? EtcdException.wrongPassword()
+                : EtcdException.ofServer(Code.UNAVAILABLE, why.getMessage());
     }
 
     private static boolean namesNamespace(AuthenticateRequest login) {

@@ -61,7 +61,8 @@ public interface AccessControl {
     /**
      * Checks a password, which may also be a token, and returns the token that identifies the user
      * at every node. Slow, and slower after failures. It fails with {@code UNAUTHENTICATED} if the
-     * login is refused, and has then recorded that in the audit log.
+     * login is refused, and has then recorded that in the audit log. After any other code, the
+     * password may be right, and the client should try again.
      */
     CompletionStage<KvToken> logIn(Requester from, KvCaller caller, String user, Bytes password);
 

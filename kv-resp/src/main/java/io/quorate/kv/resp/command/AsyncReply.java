@@ -2,7 +2,6 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.support.FutureFailure;
-import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Refusals;
@@ -64,10 +63,7 @@ final class AsyncReply {
         }
         ErrorDetail why = KvFailure.of(failure).detail();
         String reason = Text.of(Bytes.utf8(why.getMessage()));
-        if (why.getCode().equals(KvErrorCode.UNAUTHENTICATED)) {
-            return Authorization.wrongPassword();
-
-        } else if (why.getOutcomeUnknown()) {
+        if (why.getOutcomeUnknown()) {
             return new RespError("ERR the change may or may not have been made: " + reason);
         }
         return Refusals.errorOf(why);

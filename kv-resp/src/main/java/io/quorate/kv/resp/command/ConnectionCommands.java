@@ -4,6 +4,9 @@ import static io.quorate.kv.resp.command.ClientCommand.ANYBODY;
 import static io.quorate.kv.resp.command.LocalCommand.local;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.resp.acl.Privileges;
@@ -13,9 +16,11 @@ import io.quorate.kv.resp.program.data.Databases;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
+import io.quorate.kv.v1.ErrorDetail;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The handshake, and the other commands about a connection itself. */
@@ -63,11 +68,34 @@ final class ConnectionCommands {
     private static Job logIn(Client client, String user, Bytes password, Supplier<Bytes> reply) {
         return AsyncReply.of(
                 client,
-                () -> client.identity().logIn(client.requester(Privileges.NONE), user, password),
+                () -> check(client, user, password),
                 token -> {
                     client.identity().use(token);
                     return reply.get();
                 });
+    }
+
+    /** Checks a password, and returns the user's token. */
+    static CompletionStage<KvToken> check(Client client, String user, Bytes password) {
+        return client.identity()
+                .logIn(client.requester(Privileges.NONE), user, password)
+                .exceptionallyAsync(
+                        failure -> {
+                            throw refuse(client, KvFailure.of(failure).detail());
+                        },
+                        client::execute);
+    }
+
+    /**
+     * A login that could not be checked gets the error that clients retry while they connect. Its
+     * connection ends, so that the requests behind it do not run as another user.
+     */
+    private static RespError refuse(Client client, ErrorDetail why) {
+        if (why.getCode().equals(KvErrorCode.UNAUTHENTICATED)) {
+            return Authorization.wrongPassword();
+        }
+        client.quit();
+        return new RespError("LOADING " + why.getMessage());
     }
 
     private static Job hello(Client client, Request request) {

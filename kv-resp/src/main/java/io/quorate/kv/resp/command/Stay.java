@@ -3,7 +3,6 @@ package io.quorate.kv.resp.command;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
@@ -72,7 +71,7 @@ public final class Stay {
     private Job refuse(String user, Bytes password) {
         return AsyncReply.of(
                 client,
-                () -> client.identity().logIn(client.requester(Privileges.NONE), user, password),
+                () -> ConnectionCommands.check(client, user, password),
                 token -> Reply.of(Authorization.wrongPassword()));
     }
 
