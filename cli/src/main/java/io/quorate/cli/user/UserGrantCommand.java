@@ -58,7 +58,7 @@ final class UserGrantCommand extends UserCommand {
             }
         }
         if (role != null) {
-            user.setRole(role.word());
+            user.setRole(role.word()).clearConfined();
         }
         if (liftsRedisLimits) {
             user.clearRedisLimits();

@@ -1,9 +1,11 @@
 package io.quorate.cli.user;
 
 import io.quorate.admin.json.Json;
+import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.lua.vm.Operators;
 import picocli.CommandLine.Command;
 
 /** {@code quorate user list}. */
@@ -24,6 +26,7 @@ final class UserListCommand extends UsersCommand {
                 new Json()
                         .put("revision", table.getRevision())
                         .put("login_required", table.getLoginRequired())
+                        .put("operators", operators(table))
                         .put("users", table.getUsersList().stream().map(UserText::json).toList())
                         .put(
                                 "policies",
@@ -32,11 +35,24 @@ final class UserListCommand extends UsersCommand {
         return ExitCode.DONE;
     }
 
+    private static List<String> operators(UserTable table) {
+        return table.getUsersList().stream()
+                .filter(user -> table.getNamespace().isEmpty() && Operators.includes(user))
+                .map(StoredUser::getName)
+                .toList();
+    }
+
     private void print(UserTable table) {
         table.getUsersList().forEach(user -> out().println(UserText.text(user)));
         table.getPoliciesList().forEach(policy -> out().println(UserText.text(policy)));
         if (table.getUsersCount() == 0) {
             out().println("the cluster stores no users");
+        }
+        List<String> operators = operators(table);
+        if (!operators.isEmpty()) {
+            out().println(
+                            "operators, whose roles count in all namespaces: "
+                                    + String.join(", ", operators));
         }
         if (table.getLoginRequired()) {
             out().println("a login is required");

@@ -49,7 +49,10 @@ final class UserRevokeCommand extends UserCommand {
     private void apply(UserEditor editor, StoredUser.Builder user) {
         if (role != null) {
             require(user.getRole().equals(role.word()), "does not have the role " + role.word());
-            user.clearRole();
+            user.clearRole()
+                    .setConfined(
+                            user.getConfined()
+                                    && user.getPoliciesList().contains(Rights.ROOT_POLICY));
         }
         List<String> kept = new ArrayList<>(user.getPoliciesList());
         policies.forEach(

@@ -65,6 +65,7 @@ final class UserText {
                 .put("name", user.getName())
                 .put("enabled", !user.getDisabled())
                 .put("role", user.getRole().isEmpty() ? null : user.getRole())
+                .put("confined", user.getConfined())
                 .put("policies", user.getPoliciesList())
                 .put("grants", user.getGrantsList().stream().map(UserText::json).toList())
                 .put("may_destroy", user.getMayDestroy())

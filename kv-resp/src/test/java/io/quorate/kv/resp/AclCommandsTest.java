@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.admin.v1.Grant;
 import io.quorate.admin.v1.Grant.Space;
 import io.quorate.admin.v1.Policy;
+import io.quorate.kv.lua.vm.Operators;
 import io.quorate.kv.protocol.access.Grants;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.UserEditor;
@@ -193,5 +194,23 @@ class AclCommandsTest extends WithUsers {
                                 "acl dryrun u get a",
                                 "acl dryrun u get b"))
                 .isEqualTo("+OK *0 +OK $50 This user has no permissions to access the 'b' key");
+    }
+
+    private boolean operatesAfter(String name, String rules) {
+        setUser(name, rules);
+        return Operators.includes(node.user(name));
+    }
+
+    @Test
+    void onlyUnrestrictedRulesMakeAnOperator() {
+        assertThat(operatesAfter("cache", "on ~* &* +@all -flushall")).isFalse();
+        assertThat(node.user("cache").getRole()).isEqualTo("admin");
+        assertThat(operatesAfter("cache", "-keys")).isFalse();
+        assertThat(operatesAfter("cache", "+keys +flushall")).isTrue();
+        assertThat(operatesAfter("cache", "-flushall")).isFalse();
+        assertThat(operatesAfter("default", "-flushall")).as("the last one").isTrue();
+
+        node.edit(users -> users.put(node.user("cache").toBuilder().clearConfined().build()));
+        assertThat(operatesAfter("cache", "-keys")).as("as 0.4.0 has stored it").isTrue();
     }
 }

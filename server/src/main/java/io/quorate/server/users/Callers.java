@@ -253,7 +253,14 @@ public final class Callers {
                 ? inCluster.flatMap(rights -> users.anonymous()).map(Rights::asTenant)
                 : inCluster
                         .filter(rights -> rights.has(KvRole.ADMIN))
-                        .flatMap(rights -> users.anonymous());
+                        .flatMap(
+                                rights ->
+                                        users.anonymous()
+                                                .map(
+                                                        own ->
+                                                                rights.isOperator()
+                                                                        ? own
+                                                                        : own.asTenant()));
     }
 
     public boolean admitsAnonymous() {
@@ -312,7 +319,10 @@ public final class Callers {
     /** What the guard of the pages needs to know of a user. */
     public Users.Finding finding(Rights rights) {
         Rights counted = forStatus(rights);
+        // The pages for admins, such as the config, are about the whole node.
+        boolean isConfined = cluster == null && counted.has(KvRole.NODE) && !counted.isOperator();
         return counted.role()
+                .map(role -> isConfined ? KvRole.WRITE : role)
                 .map(role -> Users.Finding.of(new User(counted.user(), Role.valueOf(role.name()))))
                 .orElseGet(
                         () ->

@@ -58,7 +58,7 @@ final class UserUpdates {
         return untilStopped(stored::read, false)
                 .thenCompose(
                         before ->
-                                untilStopped(() -> edited(before, edit), false)
+                                untilStopped(() -> edited(who, before, edit), false)
                                         .thenCompose(after -> store(who, before, after)))
                 .thenCompose(
                         result ->
@@ -67,14 +67,17 @@ final class UserUpdates {
                                         : attempt(who, edit, number + 1));
     }
 
-    private CompletionStage<UserTable> edited(UserTable before, Consumer<UserEditor> edit) {
+    private CompletionStage<UserTable> edited(
+            Requester who, UserTable before, Consumer<UserEditor> edit) {
         Supplier<UserTable> step =
                 () -> {
                     UserEditor editor = new UserEditor(before);
                     edit.accept(editor);
                     UserTable after = editor.table();
                     requireNewNamesAreFree(before, after);
-                    return after;
+                    return Confinement.holdsFor(who.user(), before, callers)
+                            ? Confinement.apply(before, after)
+                            : after;
                 };
         return callers.namespace().isPresent() ? threads.updateBriefly(step) : threads.update(step);
     }

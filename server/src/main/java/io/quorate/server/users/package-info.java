@@ -6,8 +6,9 @@
  * <p>Begin at {@link NodeAccess}, which is what front ends see.
  *
  * <ul>
- *   <li>The stored users: {@link UsersProgram} stores them, {@code UserUpdates} changes them, and
- *       {@link UserIndex} looks them up. {@link CurrentUsers} brings a node's copy up to date.
+ *   <li>The stored users: {@link UsersProgram} stores them, {@code UserUpdates} changes them within
+ *       their {@code Confinement}, and {@link UserIndex} looks them up. {@link CurrentUsers} brings
+ *       a node's copy up to date.
  *   <li>Which namespace a client belongs to: {@link NamespaceLookup}, {@code Prefixes}.
  *   <li>Threads: {@code UserThreads}, {@code Turns}.
  * </ul>

@@ -9,6 +9,7 @@ import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
+import io.quorate.kv.lua.vm.Operators;
 import io.quorate.kv.protocol.CertificateNames;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvToken;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
@@ -208,5 +210,54 @@ class NamespaceCallersTest {
         assertThat(who(inDefault(), showing(token))).isEqualTo(REFUSED);
         assertThat(who(inDefault(), certified("bob"))).isEqualTo(REFUSED);
         assertThat(who(inShop(), certified("bob"))).isEqualTo(REFUSED);
+    }
+
+    private KvCaller addConfinedAdmin() {
+        ofDefault.setLoginRequired(true);
+        add(ofDefault, "ops", "admin");
+        KvCaller cache = showing(add(ofDefault, "cache", "admin"));
+        ofDefault.put(ofDefault.user("cache").orElseThrow().toBuilder().setConfined(true).build());
+        return cache;
+    }
+
+    private UserTable confinedChange(Consumer<UserEditor> edit) {
+        UserEditor editor = new UserEditor(ofDefault.table());
+        edit.accept(editor);
+        return Confinement.apply(ofDefault.table(), editor.table());
+    }
+
+    @Test
+    void confinedAdminHasDefaultAlone() {
+        KvCaller cache = addConfinedAdmin();
+
+        assertThat(who(inDefault(), cache)).isEqualTo("cache admin");
+        assertThat(who(inShop(), cache)).isEqualTo(REFUSED);
+        assertThat(inDefault().finding(inDefault().identify(cache)).user().orElseThrow().role())
+                .isEqualTo(Role.WRITE);
+        assertThat(List.of("ops", "cache", "removed"))
+                .filteredOn(user -> Confinement.holdsFor(user, ofDefault.table(), inDefault()))
+                .containsExactly("cache", "removed");
+    }
+
+    @Test
+    void confinedAdminGainsNothingByChangingUsers() {
+        addConfinedAdmin();
+        UserTable changed =
+                confinedChange(
+                        users -> {
+                            add(users, "cache", "admin");
+                            add(users, "spy", "monitor");
+                            users.put(UserEditor.newUser("root").addPolicies("root").build());
+                        });
+
+        assertThat(changed.getUsersList())
+                .hasSize(4)
+                .filteredOn(Operators::includes)
+                .extracting(StoredUser::getName)
+                .containsExactly("ops");
+        assertThatThrownBy(() -> confinedChange(users -> add(users, "ops", "admin")))
+                .hasMessageContaining("change the operator ops");
+        assertThatThrownBy(() -> confinedChange(users -> users.setLoginRequired(false)))
+                .hasMessageContaining("without a login");
     }
 }

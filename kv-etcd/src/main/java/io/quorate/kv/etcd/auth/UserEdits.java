@@ -102,7 +102,10 @@ public final class UserEdits {
     public static void grantRole(UserEditor users, AuthUserGrantRoleRequest request) {
         StoredUser user = existing(users, request.getUser());
         String role = request.getRole();
-        if (!role.equals(Rights.ROOT_POLICY)) {
+        if (role.equals(Rights.ROOT_POLICY)) {
+            user = user.toBuilder().clearConfined().build();
+            users.put(user);
+        } else {
             RoleEdits.existing(users, role);
         }
         if (!user.getPoliciesList().contains(role)) {

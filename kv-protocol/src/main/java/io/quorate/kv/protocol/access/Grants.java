@@ -92,6 +92,9 @@ public final class Grants {
             parts.add("role " + user.getRole());
         }
         user.getPoliciesList().forEach(policy -> parts.add("policy " + policy));
+        if (user.getConfined()) {
+            parts.add("confined to this namespace");
+        }
         user.getGrantsList().forEach(grant -> parts.add(describe(grant)));
         if (user.getMayDestroy()) {
             parts.add("may destroy");

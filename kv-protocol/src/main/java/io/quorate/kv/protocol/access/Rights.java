@@ -82,7 +82,7 @@ public final class Rights {
                         Optional.empty(),
                         user,
                         new HashMap<>(),
-                        given.filter(Rights::operates).isPresent());
+                        given.filter(Rights::operates).isPresent() && !user.getConfined());
         Map<Area, List<KeyRanges>> parts = new HashMap<>();
         user.getGrantsList().forEach(grant -> add(grant, parts));
         ofPolicies.forEach(grant -> add(grant, parts));
@@ -117,7 +117,7 @@ public final class Rights {
     /**
      * Whether the user's role counts in all namespaces, so that it may see their names and states.
      * It does for the users of {@code default} who were given the role {@code admin}, {@code node}
-     * or {@code monitor}.
+     * or {@code monitor}, unless they are confined.
      */
     public boolean isOperator() {
         return isOperator;

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * A user's rights as Redis's ACL rules see and change them: keys, channels, commands and databases.
- * The role {@code admin} stands for having all keys, channels and databases, and ACL SETUSER.
+ * The role {@code admin} stands for having all keys, channels and databases, and ACL SETUSER. It is
+ * confined to its namespace unless the user has all commands too.
  *
  * <p>Invariant: the rules that describe a user give it no more than it has, so a rule widens only
  * what it names.
@@ -188,12 +189,30 @@ public final class AclRights {
                 && FLUSHES.stream().anyMatch(commands::allows);
     }
 
-    /** Stores these rights in a user, beside those that it has in other protocols. */
-    void writeTo(StoredUser.Builder user) {
-        boolean isAdmin = makesAdmin() && !original.getPoliciesList().contains(Rights.ROOT_POLICY);
+    /** An operator that has limits already was given its role in another way, and stays one. */
+    private boolean makesOperator() {
+        return commands.allowsAll()
+                || (wasAdmin
+                        && !original.getConfined()
+                        && original.hasRedisLimits()
+                        && !new CommandRules(original.getRedisLimits().getCommandsList())
+                                .allowsAll());
+    }
+
+    /**
+     * Stores these rights in a user, beside those that it has in other protocols.
+     *
+     * @param isLastOperator whether nobody could undo it if the user were confined
+     */
+    void writeTo(StoredUser.Builder user, boolean isLastOperator) {
+        boolean isRoot = original.getPoliciesList().contains(Rights.ROOT_POLICY);
+        boolean isAdmin = makesAdmin() && !isRoot;
         List<Grant> others =
                 original.getGrantsList().stream().filter(grant -> !isOfRedis(grant)).toList();
         user.setRole(isAdmin ? KvRole.ADMIN.word() : wasAdmin ? "" : original.getRole());
+        if ((isAdmin || wasAdmin) && !isRoot) {
+            user.setConfined(isAdmin && !isLastOperator && !makesOperator());
+        }
         user.clearGrants().addAllGrants(others).addAllGrants(isAdmin ? List.of() : own);
         // The right to destroy holds in all protocols, so Redis's rules decide it only alone.
         if (others.isEmpty() && original.getPoliciesCount() == 0) {

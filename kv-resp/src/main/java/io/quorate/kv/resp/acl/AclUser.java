@@ -5,6 +5,7 @@ import io.quorate.admin.v1.Grant;
 import io.quorate.admin.v1.RedisLimits;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.api.Bytes;
+import io.quorate.kv.lua.vm.Operators;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.Rights;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** A stored user, as ACL LIST describes it and ACL SETUSER changes it. Not thread-safe. */
@@ -23,9 +25,11 @@ public final class AclUser {
     private final StoredUser.Builder user;
     private final List<Grant> ofPolicies;
     private final AclRights rights;
+    private final BooleanSupplier isLastOperator;
     private boolean changesRights;
 
-    private AclUser(StoredUser stored, List<Grant> ofPolicies) {
+    private AclUser(StoredUser stored, List<Grant> ofPolicies, BooleanSupplier isLastOperator) {
+        this.isLastOperator = isLastOperator;
         this.original = stored;
         this.user = stored.toBuilder();
         this.ofPolicies = ofPolicies;
@@ -39,7 +43,9 @@ public final class AclUser {
                         .addAllCommands(CommandRules.NONE.rules())
                         .setAllDatabases(true);
         return new AclUser(
-                UserEditor.newUser(name).setDisabled(true).setRedisLimits(none).build(), List.of());
+                UserEditor.newUser(name).setDisabled(true).setRedisLimits(none).build(),
+                List.of(),
+                () -> false);
     }
 
     /** Finds a user. The user {@code default} exists even before it is stored. */
@@ -55,7 +61,10 @@ public final class AclUser {
                                 found.getPoliciesList().stream()
                                         .flatMap(policy -> table.policy(policy).stream())
                                         .flatMap(policy -> policy.getGrantsList().stream())
-                                        .toList()));
+                                        .toList(),
+                                () ->
+                                        !hasUsersFile
+                                                && Operators.isLastAdmin(table.original(), name)));
     }
 
     /**
@@ -132,7 +141,7 @@ public final class AclUser {
 
     public StoredUser toStored() {
         if (changesRights) {
-            rights.writeTo(user);
+            rights.writeTo(user, isLastOperator.getAsBoolean());
         }
         return user.build();
     }

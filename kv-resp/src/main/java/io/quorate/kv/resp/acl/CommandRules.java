@@ -36,6 +36,10 @@ record CommandRules(List<String> rules) {
         return false;
     }
 
+    boolean allowsAll() {
+        return Categories.ALL_COMMANDS.stream().allMatch(this::allows);
+    }
+
     /** Appends a rule, and drops those that it overrides for certain. */
     CommandRules then(String rule) {
         List<String> kept = new ArrayList<>(rules);

@@ -1,0 +1,34 @@
+package io.quorate.kv.protocol.access;
+
+import io.quorate.admin.v1.StoredUser;
+import io.quorate.admin.v1.UserTable;
+import io.quorate.kv.protocol.KvRole;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the {@linkplain Rights#isOperator operators} among the stored users of {@code default}. */
+public final class Operators {
+
+    private Operators() {}
+
+    /** Whether a user is one while it is enabled. */
+    public static boolean includes(StoredUser user) {
+        return Rights.of(user, List.of()).isOperator();
+    }
+
+    /** Whether only this user can make others operators, not counting a users file. */
+    public static boolean isLastAdmin(UserTable table, String name) {
+        List<StoredUser> users = new ArrayList<>(table.getUsersList());
+        if (!table.getLoginRequired()
+                && new UserEditor(table).user(AccessControl.DEFAULT_USER).isEmpty()) {
+            users.add(UserEditor.newDefaultUser().build());
+        }
+        return users.stream()
+                .filter(user -> !user.getDisabled())
+                .map(user -> Rights.of(user, List.of()))
+                .filter(rights -> rights.isOperator() && rights.has(KvRole.ADMIN))
+                .map(Rights::user)
+                .toList()
+                .equals(List.of(name));
+    }
+}

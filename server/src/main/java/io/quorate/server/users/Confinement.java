@@ -1,0 +1,75 @@
+package io.quorate.server.users;
+
+import io.quorate.admin.v1.StoredUser;
+import io.quorate.admin.v1.UserTable;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.lua.vm.Operators;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.UserEditor;
+import java.util.Optional;
+
+/** Keeps an admin of {@code default} who is no operator from becoming one by a change of users. */
+final class Confinement {
+
+    private Confinement() {}
+
+    /**
+     * Whether a change is confined. That of a user who was removed while it waited is too. Where
+     * callers without credentials are operators, there is nothing to gain.
+     */
+    static boolean holdsFor(String user, UserTable before, Callers callers) {
+        if (callers.namespace().isPresent()) {
+            return false;
+        }
+        UserIndex users = new UserIndex(before);
+        boolean isOpen =
+                !callers.hasFile()
+                        && users.anonymous()
+                                .filter(rights -> rights.isOperator() && rights.has(KvRole.ADMIN))
+                                .isPresent();
+        return !isOpen
+                && !users.user(user)
+                        .map(Operators::includes)
+                        .orElseGet(() -> callers.isInFile(user));
+    }
+
+    /**
+     * Returns the changed table, in which those who would become operators are confined.
+     *
+     * @throws KvFailure if it changes an operator, or what callers without credentials may do
+     */
+    static UserTable apply(UserTable before, UserTable after) {
+        UserEditor old = new UserEditor(before);
+        UserEditor next = new UserEditor(after);
+        for (StoredUser user : before.getUsersList()) {
+            if (Operators.includes(user) && !next.user(user.getName()).equals(Optional.of(user))) {
+                throw denied("change the operator " + user.getName());
+            }
+        }
+        for (StoredUser user : after.getUsersList()) {
+            if (Operators.includes(user)
+                    && old.user(user.getName()).filter(Operators::includes).isEmpty()) {
+                next.put(user.toBuilder().setConfined(true).build());
+            }
+        }
+        boolean keepsDefault =
+                old.user(AccessControl.DEFAULT_USER).equals(next.user(AccessControl.DEFAULT_USER));
+        if (isOpen(after) && !(isOpen(before) && keepsDefault)) {
+            throw denied("give rights to callers without a login");
+        }
+        return next.table();
+    }
+
+    private static boolean isOpen(UserTable table) {
+        return new UserIndex(table).anonymous().isPresent();
+    }
+
+    private static KvFailure denied(String what) {
+        return KvFailure.answer(
+                KvErrorCode.PERMISSION_DENIED,
+                "only an operator may " + what + "; 'quorate user list' names them",
+                false);
+    }
+}
