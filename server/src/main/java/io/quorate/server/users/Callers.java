@@ -69,13 +69,23 @@ public final class Callers {
     }
 
     /** The callers of {@code default}, in a cluster that may have further namespaces. */
-    Callers besideNamespaces(BooleanSupplier areInUse) {
-        return new Callers(file, stored, clock, new Prefixes(Optional.empty(), areInUse), null);
+    Callers besideNamespaces(BooleanSupplier areInUse, BooleanSupplier anyRequiresLogin) {
+        return new Callers(
+                file,
+                stored,
+                clock,
+                new Prefixes(Optional.empty(), areInUse, anyRequiresLogin),
+                null);
     }
 
     /** The callers of a further namespace, given those of {@code default}. */
     Callers inNamespace(String name, Supplier<UserIndex> users) {
-        return new Callers(file, users, clock, new Prefixes(Optional.of(name), () -> true), this);
+        return new Callers(
+                file,
+                users,
+                clock,
+                new Prefixes(Optional.of(name), () -> true, prefixes.areRequired()),
+                this);
     }
 
     /** The part of a caller that identifies it. */
@@ -125,9 +135,9 @@ public final class Callers {
     }
 
     /**
-     * A cluster that has never stored a user ignores tokens. One that is open to all ignores
-     * certificates, so that operators do not lose their rights halfway through creating their own
-     * user.
+     * A cluster that has never stored a user ignores tokens, unless a namespace requires a login.
+     * One that is open to all ignores certificates, so that operators do not lose their rights
+     * halfway through creating their own user.
      */
     private boolean ignoresCredentials(Caller caller, Rights anonymous) {
         if (caller.token().isEmpty()) {
@@ -269,7 +279,9 @@ public final class Callers {
 
     private boolean ignoresTokens() {
         return stored.get().isUnused()
-                && (cluster == null ? file.isEmpty() : cluster.ignoresTokens());
+                && (cluster == null
+                        ? file.isEmpty() && !prefixes.areRequired().getAsBoolean()
+                        : cluster.ignoresTokens());
     }
 
     /**

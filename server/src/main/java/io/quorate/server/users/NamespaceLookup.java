@@ -51,7 +51,7 @@ public final class NamespaceLookup {
                 stored::index,
                 catalog.map(known -> use(known, group.node().peers())).orElse(() -> false),
                 name -> catalog.flatMap(all -> all.known(name)).isPresent());
-        scope.follow(isInUse);
+        scope.follow(isInUse, () -> catalog.filter(LoginNotice::isAnyIn).isPresent());
     }
 
     NamespaceLookup(

@@ -35,6 +35,7 @@ public final class NodeAccess implements AccessControl, NodeService {
     private final AuditLog audit;
     private final Logins logins;
     private final UserUpdates updates;
+    private final Optional<LoginNotice> notice;
 
     public NodeAccess(
             NodeCredentials credentials,
@@ -47,6 +48,10 @@ public final class NodeAccess implements AccessControl, NodeService {
         this.audit = audit;
         this.logins = threads.logins();
         this.updates = new UserUpdates(stored, callers, audit, threads);
+        this.notice =
+                scope instanceof UserScope.Further further
+                        ? Optional.of(new LoginNotice(further.entry(), stored, further.scheduler()))
+                        : Optional.empty();
     }
 
     public Callers callers() {
@@ -82,6 +87,11 @@ public final class NodeAccess implements AccessControl, NodeService {
     @Override
     public boolean admitsAnonymous() {
         return callers.admitsAnonymous();
+    }
+
+    @Override
+    public boolean mayBeOfAnotherNamespace(String user) {
+        return callers.prefixes().areRequired().getAsBoolean() && !stored.index().has(user);
     }
 
     @Override
@@ -198,7 +208,10 @@ public final class NodeAccess implements AccessControl, NodeService {
 
     @Override
     public CompletionStage<UserTable> changeUsers(Requester who, Consumer<UserEditor> edit) {
-        return updates.apply(who, edit);
+        CompletionStage<UserTable> changed = updates.apply(who, edit);
+        return notice.isEmpty()
+                ? changed
+                : changed.thenCompose(table -> notice.get().spread().thenApply(done -> table));
     }
 
     @Override
@@ -207,7 +220,13 @@ public final class NodeAccess implements AccessControl, NodeService {
     }
 
     @Override
+    public void start() {
+        notice.ifPresent(LoginNotice::start);
+    }
+
+    @Override
     public void stop() {
+        notice.ifPresent(LoginNotice::stop);
         updates.stop();
     }
 }

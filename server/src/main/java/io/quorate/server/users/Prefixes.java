@@ -14,10 +14,12 @@ import java.util.function.BooleanSupplier;
  *
  * @param own empty for {@code default}
  * @param areInUse whether the cluster has ever had a further namespace
+ * @param areRequired whether a further namespace requires a login, so that an unknown name may be
+ *     one of its users without the prefix
  */
-record Prefixes(Optional<String> own, BooleanSupplier areInUse) {
+record Prefixes(Optional<String> own, BooleanSupplier areInUse, BooleanSupplier areRequired) {
 
-    static final Prefixes NONE = new Prefixes(Optional.empty(), () -> false);
+    static final Prefixes NONE = new Prefixes(Optional.empty(), () -> false, () -> false);
 
     /** Whether a token has a form that only namespaces give out: a prefix, and then a token. */
     static boolean isOnToken(String token) {

@@ -55,7 +55,8 @@ final class SavedUsersRevision implements NodeService {
     @Override
     public void start() {
         saved = load(folder.resolve(FILE));
-        users.remember(saved, this::saveIfDue);
+        users.remember(saved);
+        users.onChange(this::saveIfDue);
         catalog.onChange(this::saveIfDue);
     }
 

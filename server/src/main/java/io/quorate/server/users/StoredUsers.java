@@ -174,12 +174,16 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
                 : index();
     }
 
-    /**
-     * @param onChange runs when {@link #revisionToRemember} may have changed, and must not block
-     */
-    void remember(long revisionBeforeStart, Runnable onChange) {
+    void remember(long revisionBeforeStart) {
         beforeStart = revisionBeforeStart;
-        listener = onChange;
+    }
+
+    /**
+     * Sets what runs when the copy or {@link #revisionToRemember} may have changed. It must not
+     * block.
+     */
+    void onChange(Runnable action) {
+        listener = action;
     }
 
     /** A confirmed copy counts even if it is older, as it is after a restore. */

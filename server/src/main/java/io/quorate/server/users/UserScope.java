@@ -2,6 +2,8 @@ package io.quorate.server.users;
 
 import io.quorate.admin.access.UsersFile;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
+import io.quorate.server.catalog.CatalogEntry;
+import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,8 +25,10 @@ public sealed interface UserScope {
     @Singleton
     final class OfDefault implements UserScope {
         private volatile BooleanSupplier hasNamespaces = () -> false;
+        private volatile BooleanSupplier hasLogins = () -> false;
 
-        void follow(BooleanSupplier namespacesInUse) {
+        void follow(BooleanSupplier namespacesInUse, BooleanSupplier anyRequiresLogin) {
+            hasLogins = anyRequiresLogin;
             hasNamespaces = namespacesInUse;
         }
 
@@ -41,12 +45,19 @@ public sealed interface UserScope {
         @Override
         public Callers callers(Optional<UsersFile> file, StoredUsers own) {
             return new Callers(file, own::index, Instant::now)
-                    .besideNamespaces(() -> hasNamespaces.getAsBoolean());
+                    .besideNamespaces(
+                            () -> hasNamespaces.getAsBoolean(), () -> hasLogins.getAsBoolean());
         }
     }
 
     /** The scope of a further namespace. */
-    record Further(String namespace, StoredUsers ofDefault) implements UserScope {
+    record Further(CatalogEntry entry, StoredUsers ofDefault, Scheduler scheduler)
+            implements UserScope {
+        @Override
+        public String namespace() {
+            return entry.name();
+        }
+
         @Override
         public Optional<StoredUsers> operators() {
             return Optional.of(ofDefault);
@@ -55,7 +66,8 @@ public sealed interface UserScope {
         @Override
         public Callers callers(Optional<UsersFile> file, StoredUsers own) {
             return new Callers(file, ofDefault::indexUnlessOutdated, Instant::now)
-                    .inNamespace(namespace, own::index);
+                    .besideNamespaces(() -> true, () -> LoginNotice.isAnyIn(entry.catalog()))
+                    .inNamespace(namespace(), own::index);
         }
     }
 }

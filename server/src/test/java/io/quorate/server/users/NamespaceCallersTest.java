@@ -35,10 +35,11 @@ class NamespaceCallersTest {
     private final UserEditor ofShop = new UserEditor(UserTable.getDefaultInstance());
     private Optional<Supplier<Users>> file = Optional.empty();
     private boolean isInUse = true;
+    private boolean anyRequiresLogin;
 
     private Callers inDefault() {
         return new Callers(file, () -> new UserIndex(ofDefault.table()), Instant::now)
-                .besideNamespaces(() -> isInUse);
+                .besideNamespaces(() -> isInUse, () -> anyRequiresLogin);
     }
 
     private Callers inShop() {
@@ -259,5 +260,18 @@ class NamespaceCallersTest {
                 .hasMessageContaining("change the operator ops");
         assertThatThrownBy(() -> confinedChange(users -> users.setLoginRequired(false)))
                 .hasMessageContaining("without a login");
+    }
+
+    @Test
+    void unknownNamesAreRefusedOnceANamespaceRequiresALogin() {
+        assertThat(inDefault().logInAtOnce("alice", "x")).isPresent();
+        anyRequiresLogin = true;
+
+        for (Callers open : List.of(inDefault(), inShop())) {
+            assertThat(open.logInAtOnce("alice", "x")).isEmpty();
+            assertThat(open.logInAtOnce("default", "x")).isPresent();
+            assertThat(who(open, showing(TokenText.make("alice")))).isEqualTo(REFUSED);
+            assertThat(who(open, ANONYMOUS)).startsWith("default admin");
+        }
     }
 }

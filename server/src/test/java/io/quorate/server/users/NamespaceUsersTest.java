@@ -122,4 +122,24 @@ class NamespaceUsersTest {
             assertThat(shop.identify(CALLER).isKnown()).isFalse();
         }
     }
+
+    @Test
+    void nodeWithoutAReplicaKnowsThatALoginIsRequired() throws IOException {
+        try (TestNodes nodes = TestNodes.replicated(directory, 2)) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            nodes.leader();
+            namespaces.create("shop", "raft", 1);
+            AccessControl shop = namespaces.replica(1, "shop").gate().access();
+            AccessControl open = namespaces.replica(2, "default").gate().access();
+
+            shop.changeUsers(WHO, editor -> editor.setLoginRequired(true));
+            TestNodes.await(() -> open.mayBeOfAnotherNamespace("alice"));
+            assertThatThrownBy(() -> logIn(open, "alice", "a")).hasMessageContaining("wrong");
+
+            namespaces.edit(2, "shop", entry -> entry.clearLoginRequired());
+            TestNodes.await(() -> open.mayBeOfAnotherNamespace("alice"));
+            shop.changeUsers(WHO, editor -> editor.setLoginRequired(false));
+            TestNodes.await(() -> !open.mayBeOfAnotherNamespace("alice"));
+        }
+    }
 }

@@ -282,7 +282,9 @@ final class AuthMethods {
 
     private CompletableFuture<Message> authenticate(AuthenticateRequest request, CallGuard guard) {
         // Told that it needs no login, a client would go on without a token, in another namespace.
-        if (!access.isEnabled() && !namesNamespace(request)) {
+        if (!access.isEnabled()
+                && !namesNamespace(request)
+                && !control.mayBeOfAnotherNamespace(request.getName())) {
             return CompletableFuture.failedFuture(
                     EtcdException.ofServer(
                             Code.FAILED_PRECONDITION, "authentication is not enabled"));

@@ -37,6 +37,11 @@ public interface AccessControl {
     /** Whether callers without a token or a certificate are admitted. */
     boolean admitsAnonymous();
 
+    /** Whether no user here has this name, while some namespace requires a login. */
+    default boolean mayBeOfAnotherNamespace(String user) {
+        return false;
+    }
+
     /** Whether the node has a users file, and so never {@link #admitsAnonymous}. */
     boolean hasUsersFile();
 
