@@ -11,10 +11,13 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.tls.SecretFiles;
+import io.quorate.kv.protocol.access.NamespacePrefix;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,6 +58,12 @@ final class TokenCommand extends BaseCommand {
                             description = "One of: ${COMPLETION-CANDIDATES}.")
                     Role role,
             @Option(
+                            names = "--namespace",
+                            paramLabel = "NAME",
+                            defaultValue = NamespaceRouter.DEFAULT,
+                            description = "The namespace of its user (default: ${DEFAULT-VALUE}).")
+                    String namespace,
+            @Option(
                             names = "--days",
                             paramLabel = "N",
                             description = "Days until it expires (default: never).")
@@ -74,7 +83,7 @@ final class TokenCommand extends BaseCommand {
             @Option(names = "--json", description = "Prints one JSON object.") boolean json)
             throws IOException {
         String token = UsageException.ifInvalid(() -> TokenText.make(name));
-        String line = UsersText.line(token, role, OptionValues.expiry(days));
+        String line = UsersText.line(token, role, further(namespace), OptionValues.expiry(days));
         if (users != null) {
             checkPath(users);
         }
@@ -86,6 +95,13 @@ final class TokenCommand extends BaseCommand {
         }
         print(tokenFile == null ? token : null, users == null ? line : null, json);
         return ExitCode.DONE;
+    }
+
+    private static Optional<String> further(String namespace) {
+        if (!NamespacePrefix.isName(namespace)) {
+            throw new UsageException("--namespace takes 1 to 63 lower case letters, digits and -");
+        }
+        return Optional.of(namespace).filter(name -> !name.equals(NamespaceRouter.DEFAULT));
     }
 
     /**

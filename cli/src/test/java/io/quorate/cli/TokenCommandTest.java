@@ -115,4 +115,14 @@ class TokenCommandTest {
         Cli missing = Cli.run("kv", "--token-file=" + directory.resolve("x"), "get", "k");
         assertThat(missing.exit()).isEqualTo(2);
     }
+
+    @Test
+    void lineNamesAFurtherNamespace() {
+        assertThat(Cli.run("token", "new", "a", "--role=read", "--namespace=shop").out())
+                .contains("a read namespace shop token sha256:");
+        assertThat(Cli.run("token", "new", "a", "--role=read", "--namespace=default").out())
+                .contains("a read token sha256:");
+        assertThat(Cli.run("token", "new", "a", "--role=read", "--namespace=a b").err())
+                .contains("lower case");
+    }
 }

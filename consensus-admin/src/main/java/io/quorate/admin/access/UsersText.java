@@ -111,12 +111,19 @@ public final class UsersText {
 
     /** The line of a users file that grants {@code role} to the holder of {@code token}. */
     public static String line(String token, Role role, Optional<Instant> until) {
+        return line(token, role, Optional.empty(), until);
+    }
+
+    /** The same for a user of a further namespace, if one is given. */
+    public static String line(
+            String token, Role role, Optional<String> namespace, Optional<Instant> until) {
         String name =
                 TokenText.name(token)
                         .orElseThrow(() -> new IllegalArgumentException("it is not a token"));
         return name
                 + " "
                 + role.word()
+                + namespace.map(own -> " namespace " + own).orElse("")
                 + " token "
                 + HASH
                 + HexFormat.of().formatHex(TokenText.hash(token))
