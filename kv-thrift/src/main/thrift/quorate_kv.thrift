@@ -552,6 +552,9 @@ struct StatusReply {
   140: optional BackupProgress backup
   // The namespace that this status is about; empty for default.
   150: string namespace_name
+  // In a further namespace: the size of its keys and values, and its quota, which is 0 for none.
+  151: i64 namespace_bytes
+  152: i64 quota_bytes
   // Whether the digest is of the requested position. It is then the SHA-256 of the state as a
   // snapshot, and compares only with others of that kind.
   160: bool digest_of_snapshot

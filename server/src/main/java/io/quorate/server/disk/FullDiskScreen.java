@@ -95,16 +95,21 @@ final class FullDiskScreen implements WriteScreen {
                         trials);
     }
 
-    /** The catalog's changes move data off a full disk, or delete it. Clients cannot make them. */
-    private static boolean changesCatalog(KvCommand command) {
+    private static boolean calls(String program, KvCommand command) {
         return command.action() instanceof KvCommand.Run run
                 && LimitedCall.callIn(run)
-                        .filter(call -> call.program().name().equals(Features.CATALOG_PROGRAM))
+                        .filter(call -> call.program().name().equals(program))
                         .isPresent();
     }
 
     private void admit(KvCommand command, int bytes, DiskFullPolicy.Refusal now) {
-        if (changesCatalog(command)) {
+        // The catalog's changes move data off a full disk, or delete it. Clients cannot make them.
+        if (calls(Features.CATALOG_PROGRAM, command)) {
+            return;
+        }
+        // Revoking access may add bytes. The users have a limit of their own, but the log has none.
+        if (calls(Features.USERS_PROGRAM, command)
+                && (now.isOfQuota() || spend(bytes + (long) ENTRY_BYTES))) {
             return;
         }
         SpaceForecast forecast = trial.apply(command);

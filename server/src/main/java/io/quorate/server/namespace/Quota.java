@@ -177,6 +177,7 @@ final class Quota implements NodeService, StatusPart {
     @Override
     public void addTo(StatusReply.Builder status) {
         Usage now = usage;
+        status.setNamespaceBytes(now.bytes()).setQuotaBytes(now.quota());
         if (now.quota() > 0 && now.bytes() >= NEARLY_FULL * now.quota()) {
             StatusPart.concern(
                     status,

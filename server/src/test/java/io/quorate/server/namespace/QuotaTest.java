@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.health.Concern;
+import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.ReplicatedDatabase;
@@ -46,6 +47,17 @@ class QuotaTest {
                     .anyMatch(each -> each.problem().contains("quota"));
             assertThat(put(namespaces.replica(1, "default").group().database(), 0)).isEmpty();
             assertThat(namespaces.replica(1, "default").status().get().getDiskFull()).isFalse();
+
+            assertThat(status.get().getQuotaBytes()).isEqualTo(QUOTA);
+            assertThat(status.get().getNamespaceBytes()).isGreaterThan(QUOTA);
+            namespaces
+                    .replica(1, "shop")
+                    .gate()
+                    .access()
+                    .changeUsers(
+                            new Requester("", "", "", ""), users -> users.setLoginRequired(true))
+                    .toCompletableFuture()
+                    .join();
 
             assertThat(run(shop, new KvOperation.Delete("default", key(63)))).isEmpty();
             awaitPut(shop, 63);

@@ -5,12 +5,14 @@ import io.quorate.kv.etcd.store.StoreCounts;
 import io.quorate.kv.protocol.meter.MetricsText;
 import io.quorate.kv.protocol.meter.NodeMetrics;
 import io.quorate.kv.protocol.meter.RequestMeter;
+import io.quorate.kv.v1.StatusReply;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -72,11 +74,17 @@ public final class EtcdMetrics {
                     COUNTER,
                     "quorate_link_received_bytes_total");
 
+    private final Supplier<StatusReply> status;
     private final RequestMeter meter;
     private final EtcdStore store;
     private final List<MethodMeter> methods;
 
-    public EtcdMetrics(RequestMeter meter, EtcdStore store, List<MethodMeter> methods) {
+    public EtcdMetrics(
+            Supplier<StatusReply> status,
+            RequestMeter meter,
+            EtcdStore store,
+            List<MethodMeter> methods) {
+        this.status = status;
         this.meter = meter;
         this.store = store;
         this.methods = methods;
@@ -92,6 +100,7 @@ public final class EtcdMetrics {
                             TO_PEERS.forEach(alias -> addPeers(page, node, alias, "To"));
                             addPeers(page, node, FROM_PEERS, "From");
                             addStore(page, store.counts());
+                            addSize(page, status.get());
                             addCalls(
                                     page,
                                     methods.stream()
@@ -145,15 +154,25 @@ public final class EtcdMetrics {
         }
     }
 
+    /** Alerts divide the size by the quota, so it has all that counts for one. */
+    private void addSize(MetricsText page, StatusReply now) {
+        long quota = now.getQuotaBytes();
+        long bytes = quota > 0 ? now.getNamespaceBytes() : store.counts().bytes();
+        String size = "The bytes of keys and values, with their history.";
+        gauge(page, "etcd_mvcc_db_total_size_in_bytes", size, bytes);
+        gauge(page, "etcd_mvcc_db_total_size_in_use_in_bytes", size, bytes);
+        if (quota > 0) {
+            gauge(page, "etcd_server_quota_backend_bytes", "The namespace's quota.", quota);
+        }
+    }
+
     private static void addStore(MetricsText page, StoreCounts counts) {
         page.family(
                         "etcd_server_leader_changes_seen_total",
                         COUNTER,
                         "The terms in which the node has known a leader.")
                 .value(Map.of(), (double) counts.leaders());
-        String size = "The bytes of keys and values, with their history.";
-        gauge(page, "etcd_mvcc_db_total_size_in_bytes", size, counts.bytes());
-        gauge(page, "etcd_mvcc_db_total_size_in_use_in_bytes", size, counts.bytes());
+
         gauge(page, "etcd_debugging_mvcc_keys_total", "The keys.", counts.keys());
         gauge(
                 page,

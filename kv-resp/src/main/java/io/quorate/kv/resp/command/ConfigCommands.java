@@ -13,6 +13,7 @@ import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
+import io.quorate.kv.v1.StatusReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +40,6 @@ final class ConfigCommands {
             Map.ofEntries(
                     Map.entry("appendfsync", "always"),
                     Map.entry("databases", Integer.toString(Databases.COUNT)),
-                    Map.entry("maxmemory", "0"),
                     Map.entry("maxmemory-policy", "noeviction"),
                     Map.entry("cluster-require-full-coverage", "yes"),
                     Map.entry("replica-read-only", "no"),
@@ -116,7 +116,9 @@ final class ConfigCommands {
                                 name,
                                 server.inertValues().getOrDefault(parameter, parameter.initial())));
         all.put("appendonly", Topology.of(client).isDurable() ? "yes" : "no");
-        all.put("cluster-enabled", server.mode().isCluster(server.node().status()) ? "yes" : "no");
+        StatusReply status = server.node().status();
+        all.put("maxmemory", Long.toString(status.getQuotaBytes()));
+        all.put("cluster-enabled", server.mode().isCluster(status) ? "yes" : "no");
         all.put("maxclients", Integer.toString(server.clientsMax()));
         all.put("port", Integer.toString(client.localAddress().port()));
         all.put(

@@ -91,7 +91,7 @@ final class InfoCommand implements ClientCommand.Queueable {
         Map<String, String> sections = new LinkedHashMap<>();
         sections.put("Server", server(client, topology));
         sections.put("Clients", clients(client.server()));
-        sections.put("Memory", memory(client.server(), topology.status().getMemoryBytes()));
+        sections.put("Memory", memory(client.server(), topology.status()));
         sections.put("Persistence", persistence(topology));
         sections.put("Stats", stats(client.server()));
         sections.put("Replication", replication(topology));
@@ -172,15 +172,21 @@ final class InfoCommand implements ClientCommand.Queueable {
                 "pubsub_clients:" + server.clients().stream().filter(Client::isSubscribed).count());
     }
 
-    private static String memory(Server server, long bytes) {
+    /** A further namespace sees its data and its quota, whose ratio alerts watch. */
+    private static String memory(Server server, StatusReply status) {
+        long bytes =
+                status.getNamespaceName().isEmpty()
+                        ? status.getMemoryBytes()
+                        : status.getNamespaceBytes();
+        long quota = status.getQuotaBytes();
         long peak = server.peakMemory(bytes);
         return lines(
                 "used_memory:" + bytes,
                 "used_memory_human:" + (bytes >> 20) + "M",
                 "used_memory_peak:" + peak,
                 "used_memory_peak_human:" + (peak >> 20) + "M",
-                "maxmemory:0",
-                "maxmemory_human:0B",
+                "maxmemory:" + quota,
+                "maxmemory_human:" + (quota < 1 << 20 ? quota + "B" : (quota >> 20) + "M"),
                 "maxmemory_policy:noeviction");
     }
 
