@@ -26,6 +26,8 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
     /** The most that a call of {@link Growth#SLIGHT} may add. */
     private static final long SLIGHT_BYTES_MAX = 64 << 10;
 
+    private static final long PREPARATION_BYTES_MAX = 1 << 10;
+
     private final StateView state;
     private final Programs programs;
     private final long timeMillis;
@@ -156,10 +158,13 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
         long bytes = change.bytes();
         if (growth == Growth.ADDS
                 || (growth == Growth.MEASURED && change.isAny() && bytes >= 0)
+                || (growth == Growth.PREPARES && bytes > PREPARATION_BYTES_MAX)
                 || (growth == Growth.SLIGHT && bytes > SLIGHT_BYTES_MAX)) {
             return SpaceForecast.of(SpaceEffect.ADDS);
         } else if (!change.isAny()) {
             return SpaceForecast.of(SpaceEffect.NONE);
+        } else if (growth == Growth.PREPARES && bytes >= 0) {
+            return new SpaceForecast(SpaceEffect.NONE, bytes);
         } else if (growth == Growth.SLIGHT) {
             return change.shrinksAFamily()
                     ? new SpaceForecast(SpaceEffect.FREES, Math.min(0, bytes))

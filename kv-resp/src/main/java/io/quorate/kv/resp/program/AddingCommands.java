@@ -7,10 +7,14 @@ import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Notices whether the trial of a call reaches a command that adds data: alone, in a transaction or
- * in a script. These are the commands that Redis refuses when it is out of memory.
+ * Notices whether the trial of a call reaches a command that adds data. These are the commands that
+ * Redis refuses when it is out of memory.
+ *
+ * <p>A script may run them if it also deletes a key, and is then judged by its effect: libraries of
+ * job queues mark and log what they clean up.
  */
 final class AddingCommands {
 
@@ -26,29 +30,64 @@ final class AddingCommands {
                     """
                             .split("\\s+"));
 
-    private boolean isReached;
+    private boolean isInScript;
+    private boolean scriptAdds;
+    private boolean scriptDeletes;
+    private Growth growth = Growth.SLIGHT;
 
-    /** The same commands, except that those that add data only report here, and fail. */
+    /** The same commands, which report here. Outside a script, those that add data fail. */
     CommandTable<DataCommand> replaceIn(CommandTable<DataCommand> commands) {
         List<DataCommand> all = new ArrayList<>();
         for (String name : commands.names()) {
             DataCommand command = commands.named(name).orElseThrow();
-            all.add(NAMES.contains(name) ? reporting(command) : command);
+            all.add(
+                    switch (name) {
+                        case "eval", "evalsha" -> around(command, this::runScript);
+                        case "del", "unlink" -> around(command, this::runDeletion);
+                        default ->
+                                NAMES.contains(name) ? around(command, this::runAddition) : command;
+                    });
         }
         return new CommandTable<>(all);
     }
 
-    private DataCommand reporting(DataCommand command) {
+    private static DataCommand around(DataCommand command, Consumer<Runnable> runner) {
         return DataCommand.write(
                 command.name(),
                 command.arity(),
-                (db, request, reply) -> {
-                    isReached = true;
-                    throw new RespError("ERR the command adds data");
-                });
+                (db, request, reply) ->
+                        runner.accept(() -> command.handler().run(db, request, reply)));
+    }
+
+    private void runScript(Runnable script) {
+        isInScript = true;
+        scriptAdds = false;
+        scriptDeletes = false;
+        try {
+            script.run();
+        } finally {
+            isInScript = false;
+            if (scriptAdds && growth != Growth.ADDS) {
+                growth = scriptDeletes ? Growth.PREPARES : Growth.ADDS;
+            }
+        }
+    }
+
+    private void runDeletion(Runnable command) {
+        scriptDeletes = true;
+        command.run();
+    }
+
+    private void runAddition(Runnable command) {
+        if (!isInScript) {
+            growth = Growth.ADDS;
+            throw new RespError("ERR the command adds data");
+        }
+        scriptAdds = true;
+        command.run();
     }
 
     Growth growth() {
-        return isReached ? Growth.ADDS : Growth.SLIGHT;
+        return growth;
     }
 }
