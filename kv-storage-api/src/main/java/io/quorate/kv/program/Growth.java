@@ -1,8 +1,5 @@
 package io.quorate.kv.program;
 
-
-
-
 /** What a call does to the size of the state, which decides whether it runs on a full disk. */
 public enum Growth {
 
@@ -20,11 +17,7 @@ public enum Growth {
 
     /**
      * The call counts as a deletion if it changes anything, even if the state grows, as a history
-     * of changes does. Such calls may add only a few megabytes until one {@link #RELEASES,
-
-/** The call runs if it makes the state smaller, or adds at most 1 KiB, as a step that prepares a deletion does. Such steps may add only a few megabytes together. */
-PREPARES
-}.
+     * of changes does. Such calls may add only a few megabytes until one {@link #RELEASES}.
      */
     REMOVES,
 
@@ -32,5 +25,11 @@ PREPARES
      * The call lets the program free what calls of {@link #REMOVES} have added, as a compaction
      * does.
      */
-    RELEASES
+    RELEASES,
+
+    /**
+     * The call runs if it makes the state smaller, or adds at most 1 KiB, as a step that prepares a
+     * deletion does. Such steps may add only a few megabytes together.
+     */
+    PREPARES
 }

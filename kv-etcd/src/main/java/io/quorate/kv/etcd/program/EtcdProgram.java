@@ -27,7 +27,7 @@ public final class EtcdProgram implements BatchProgram {
     private static final int SCALE = 1_024;
     private static final int TRIED_STEPS_MAX = 6;
 
-    private static final int NEWEST_VERSION = 2;
+    private static final int NEWEST_VERSION = 3;
 
     /** Room for the largest value with the one that it has replaced, after a full allowance. */
     private static final int QUERY_REPLY_BYTES_MAX = 36 << 20;
@@ -107,6 +107,9 @@ public final class EtcdProgram implements BatchProgram {
                 && requests.stream().anyMatch(request -> request instanceof Request.Restricted)) {
             throw Decoder.malformed();
         }
+        if (!Fix.DEFRAGMENTATION.isIn(version) && requests.contains(new Request.Defragment())) {
+            throw Decoder.malformed();
+        }
         return requests;
     }
 
@@ -137,9 +140,11 @@ public final class EtcdProgram implements BatchProgram {
         if (requests.stream().allMatch(request -> request instanceof Request.Renew)) {
             return Growth.SLIGHT;
         }
-        return requests.stream().allMatch(request -> request instanceof Request.Compact)
-                ? Growth.RELEASES
-                : Growth.REMOVES;
+        return requests.stream().allMatch(EtcdProgram::compacts) ? Growth.RELEASES : Growth.REMOVES;
+    }
+
+    private static boolean compacts(Request request) {
+        return request instanceof Request.Compact || request instanceof Request.Defragment;
     }
 
     private static boolean mayAdd(Request request) {

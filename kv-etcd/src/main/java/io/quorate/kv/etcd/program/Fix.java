@@ -24,7 +24,10 @@ enum Fix {
     /** A {@link Request.Restricted} runs, instead of being refused as malformed. */
     RESTRICTED_REQUESTS(2),
     /** A revocation says how many keys it has deleted. */
-    REVOCATIONS_COUNT_KEYS(2);
+    REVOCATIONS_COUNT_KEYS(2),
+
+    /** A {@link Request.Defragment} runs, instead of being refused as malformed. */
+    DEFRAGMENTATION(3);
 
     private final int firstVersion;
 

@@ -76,6 +76,12 @@ public sealed interface Request {
     record Compact(long revision) implements Request {}
 
     /**
+     * If the newest revision is the compacted one, adds an empty revision and compacts that. A
+     * compaction keeps what its own revision has deleted, since a watch may begin there.
+     */
+    record Defragment() implements Request {}
+
+    /**
      * Changes nothing, and returns a {@link Result.Done}. Like a write, it first waits for any
      * deletion in progress.
      */
@@ -161,6 +167,7 @@ public sealed interface Request {
         return !(this instanceof Put
                 || this instanceof Delete
                 || this instanceof Compact
+                || this instanceof Defragment
                 || this instanceof Grant
                 || this instanceof Revoke
                 || this instanceof Renew

@@ -26,6 +26,7 @@ final class RequestCodec {
     private static final int IMPORT = 17;
     private static final int END_IMPORT = 18;
     private static final int RESTRICTED = 19;
+    private static final int DEFRAGMENT = 20;
 
     private RequestCodec() {}
 
@@ -111,13 +112,15 @@ final class RequestCodec {
             out.flag(events.wantsPrevious());
         } else if (request instanceof Request.Compact compact) {
             out.number(COMPACT).number(compact.revision());
+        } else if (request instanceof Request.Defragment) {
+            out.number(DEFRAGMENT);
         } else {
             out.number(AWAIT_DELETION);
         }
     }
 
     static Request read(Decoder in) {
-        int tag = in.upTo(RESTRICTED);
+        int tag = in.upTo(DEFRAGMENT);
         return tag == RESTRICTED ? readRestricted(in) : read(tag, in);
     }
 
@@ -143,6 +146,7 @@ final class RequestCodec {
             case TURNOVER -> new Request.Turnover(Place.read(in), Place.read(in));
             case EVENTS -> new Request.Events(KeySpan.read(in), Place.read(in), in.flag());
             case COMPACT -> new Request.Compact(in.number());
+            case DEFRAGMENT -> new Request.Defragment();
             case AWAIT_DELETION -> new Request.AwaitDeletion();
             case GRANT -> new Request.Grant(in.number(), in.number());
             case REVOKE -> new Request.Revoke(in.number());

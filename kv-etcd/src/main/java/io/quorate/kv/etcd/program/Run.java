@@ -84,6 +84,8 @@ final class Run {
             return queries.turnover(turnover);
         } else if (request instanceof Request.Compact compact) {
             return sweeper.compact(compact.revision());
+        } else if (request instanceof Request.Defragment) {
+            return sweeper.defragment();
         }
         return new Result.Done(head.revision, true);
     }

@@ -44,6 +44,14 @@ final class Sweeper {
         return new Result.Done(head.revision, true);
     }
 
+    Result.Done defragment() {
+        if (head.compacted < head.revision) {
+            return new Result.Done(head.revision, true);
+        }
+        head.revision++;
+        return compact(head.revision);
+    }
+
     private void scheduleLimit() {
         if (head.nextLimitMillis == Keyspace.NEVER && head.compacted > head.sweepLimit) {
             head.nextLimit = head.compacted;

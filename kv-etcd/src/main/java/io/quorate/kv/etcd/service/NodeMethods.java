@@ -95,8 +95,25 @@ final class NodeMethods {
     private CompletableFuture<DefragmentResponse> defragment(
             DefragmentRequest request, CallGuard guard) {
         guard.record(AuditEvent.Kind.ADMIN, "", OptionalLong.empty(), null);
-        return CompletableFuture.completedFuture(
-                DefragmentResponse.newBuilder().setHeader(store.header()).build());
+        // With space, the next write and compaction free the rest, and no revision is spent.
+        CompletableFuture<Void> freed =
+                lacksSpace()
+                        ? store.defragment(this::lacksSpace)
+                        : CompletableFuture.completedFuture(null);
+        return freed.thenApply(
+                done -> DefragmentResponse.newBuilder().setHeader(store.header()).build());
+    }
+
+    private boolean lacksSpace() {
+        return lacksSpace(node.status(), node.writeObstacle().getNow(Optional.empty()));
+    }
+
+    private static boolean lacksSpace(StatusReply status, Optional<WriteObstacle> obstacle) {
+        return status.getDiskFull()
+                || (status.getQuotaBytes() > 0
+                        && status.getNamespaceBytes() > status.getQuotaBytes())
+                || obstacle.filter(found -> found.kind() == WriteObstacle.Kind.DISK_FULL)
+                        .isPresent();
     }
 
     /**
@@ -194,10 +211,7 @@ final class NodeMethods {
     private AlarmResponse alarms(AlarmRequest request, Optional<WriteObstacle> obstacle) {
         StatusReply status = node.status();
         AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(store.header());
-        boolean lacksSpace =
-                status.getDiskFull()
-                        || obstacle.filter(found -> found.kind() == WriteObstacle.Kind.DISK_FULL)
-                                .isPresent();
+        boolean lacksSpace = lacksSpace(status, obstacle);
         AlarmType type = lacksSpace ? AlarmType.NOSPACE : AlarmType.NONE;
         if (request.getAction() == AlarmRequest.AlarmAction.GET
                 && (lacksSpace || obstacle.isPresent())

@@ -18,6 +18,7 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.batch.CallLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -31,6 +32,7 @@ final class KvCalls {
     private static final int READ_ATTEMPTS = 3;
 
     private static final long SWEEP_POLL_MILLIS = 50;
+    private static final long SPACE_WAIT_MILLIS_MAX = 1_000;
 
     private final Routes routes;
     private final LongReads reads;
@@ -207,6 +209,41 @@ final class KvCalls {
                                                             .build()));
                             return response;
                         });
+    }
+
+    CompletableFuture<Void> defragment(Sender sender, BooleanSupplier lacksSpace) {
+        return routes.write(new Request.Defragment(), sender)
+                .exceptionally(this::ignoreIfUnsupported)
+                .thenCompose(
+                        result -> {
+                            Errors.unlessRefused(result, Result.Done.class);
+                            CompletableFuture<Void> done = new CompletableFuture<>();
+                            awaitSweep(
+                                    revisions.compacted(),
+                                    () -> awaitSpace(lacksSpace, SPACE_WAIT_MILLIS_MAX, done));
+                            return done;
+                        });
+    }
+
+    /** Until all members have the request, it is invalid, and there is only the sweep to await. */
+    private Result ignoreIfUnsupported(Throwable failure) {
+        EtcdException error = EtcdException.of(failure);
+        if (error.code() != EtcdException.Code.INVALID_ARGUMENT) {
+            throw error;
+        }
+        return new Result.Done(revisions.known(), true);
+    }
+
+    private void awaitSpace(
+            BooleanSupplier lacksSpace, long leftMillis, CompletableFuture<Void> done) {
+        if (leftMillis <= 0 || !lacksSpace.getAsBoolean()) {
+            done.complete(null);
+        } else {
+            loop.schedule(
+                    () -> awaitSpace(lacksSpace, leftMillis - SWEEP_POLL_MILLIS, done),
+                    SWEEP_POLL_MILLIS,
+                    TimeUnit.MILLISECONDS);
+        }
     }
 
     private void awaitSweep(long revision, Runnable then) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.program.KeyRanges;
+import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
 import io.quorate.testkit.kv.ProgramDriver;
 import java.io.IOException;
@@ -182,5 +183,17 @@ class FormatsTest {
         assertThatThrownBy(() -> call(EtcdProgram.READ, put))
                 .hasMessageContaining("cannot read this call");
         assertThat(StoredRows.of(driver)).isEmpty();
+    }
+
+    @Test
+    void releasedVersionsRefuseADefragmentation() {
+        Bytes request = new Request.Defragment().encode();
+
+        assertThat(request.toHex()).isEqualTo("14");
+        assertThat(new EtcdProgram().count(request)).isOne();
+        for (KvProgram released : new EtcdProgram().earlierVersions().subList(0, 2)) {
+            assertThatThrownBy(() -> ((EtcdProgram) released).count(request))
+                    .hasMessageContaining("cannot read this call");
+        }
     }
 }

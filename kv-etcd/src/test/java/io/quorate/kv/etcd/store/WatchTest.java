@@ -378,4 +378,28 @@ class WatchTest {
                                     .collect(Collectors.toSet()));
         }
     }
+
+    @Test
+    void defragmentationFreesTheLastDeletionAndKeepsWatches() {
+        node.put("a", "old");
+        RecordedStream client = new RecordedStream(node).watch(ofKey("a"));
+        node.await(node.store.deleteRange(VirtualNode.deletionOf("a").build()));
+        node.await(node.store.defragment(() -> false));
+        assertThat(node.range(VirtualNode.prefix("a").setRevision(2)).getCount())
+                .as("what is not compacted")
+                .isOne();
+
+        node.compact(3);
+        CompletableFuture<Void> done = node.store.defragment(() -> true);
+        for (int second = 0; second < 60 && !done.isDone(); second++) {
+            node.pass(Duration.ofSeconds(1));
+        }
+
+        assertThat(done).isCompleted();
+        assertThat(node.store.counts().bytes()).isZero();
+        node.put("a", "new");
+        assertThat(client.events())
+                .map(event -> event.getKv().getModRevision())
+                .containsExactly(3L, 5L);
+    }
 }
