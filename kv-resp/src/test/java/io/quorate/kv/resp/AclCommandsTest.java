@@ -213,4 +213,13 @@ class AclCommandsTest extends WithUsers {
         node.edit(users -> users.put(node.user("cache").toBuilder().clearConfined().build()));
         assertThat(operatesAfter("cache", "-keys")).as("as 0.4.0 has stored it").isTrue();
     }
+
+    @Test
+    void uncheckedLoginIsRetriableAndEndsItsPipeline() {
+        Peer other = newUser("other", "~* +@all");
+
+        assertThat(other.ask("auth crowded x", "set stray 1"))
+                .isEqualTo("-LOADING too many logins");
+        assertThat(admin.ask("exists stray")).isEqualTo(":0");
+    }
 }

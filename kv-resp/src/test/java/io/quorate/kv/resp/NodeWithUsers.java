@@ -162,6 +162,10 @@ class NodeWithUsers extends FakeNode
     @Override
     public CompletionStage<KvToken> logIn(
             Requester from, KvCaller caller, String name, Bytes password) {
+        if (name.equals("crowded")) {
+            return CompletableFuture.failedFuture(
+                    KvFailure.answer(KvErrorCode.OVERLOADED, "too many logins", false));
+        }
         boolean isRight =
                 new UserEditor(table)
                         .user(name)

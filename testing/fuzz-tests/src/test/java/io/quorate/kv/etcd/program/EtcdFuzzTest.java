@@ -114,6 +114,7 @@ class EtcdFuzzTest extends FuzzTarget {
                 new Request.Turnover(place, Place.startOf(9)),
                 new Request.Events(KEYS, Place.startOf(35), true),
                 new Request.Compact(42),
+                new Request.Defragment(),
                 new Request.AwaitDeletion(),
                 new Request.Grant(0, 60),
                 new Request.Revoke(LEASE),
