@@ -90,7 +90,9 @@ public final class StatusJson {
             object.put("group", reply.getGroup());
         }
         if (!reply.getNamespaceName().isEmpty()) {
-            object.put("namespace", reply.getNamespaceName());
+            object.put("namespace", reply.getNamespaceName())
+                    .put("namespaceBytes", reply.getNamespaceBytes())
+                    .put("quotaBytes", reply.getQuotaBytes());
         }
         if (!reply.getDigest().isEmpty()) {
             object.put("digest", Bytes.copyOf(reply.getDigest().toByteArray()).toHex())
