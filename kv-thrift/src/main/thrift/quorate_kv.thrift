@@ -449,6 +449,10 @@ struct BackupProgress {
   5: i64 spool_bytes
   // Why the last attempt has failed; empty if it has not.
   6: string problem
+  // The greatest age among the node's further namespaces; age_millis includes it.
+  7: i64 further_age_millis
+  // Present while backups may be encrypted to earlier recipients: about how much longer.
+  8: optional i64 old_key_millis
 }
 
 struct ConcernStatus {
