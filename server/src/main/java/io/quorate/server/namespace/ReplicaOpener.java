@@ -131,7 +131,8 @@ final class ReplicaOpener {
                         first.threads().readers().ofNamespace(),
                         services.add(new DigestThread(digests))),
                 first.budget().ofNamespace(namespace.getName()),
-                new UserScope.Further(namespace.getName(), ofDefault.users()));
+                new UserScope.Further(
+                        new CatalogEntry(namespace, catalog), ofDefault.users(), scheduler));
     }
 
     /** The programs, and so their caches, are those of the node. */
