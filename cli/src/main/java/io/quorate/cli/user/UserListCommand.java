@@ -5,7 +5,8 @@ import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.kv.client.KvAdmin;
-import io.quorate.kv.lua.vm.Operators;
+import io.quorate.kv.protocol.access.Operators;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code quorate user list}. */

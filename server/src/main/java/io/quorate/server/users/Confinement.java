@@ -3,10 +3,10 @@ package io.quorate.server.users;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.lua.vm.Operators;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.Operators;
 import io.quorate.kv.protocol.access.UserEditor;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package io.quorate.server.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.Users;
@@ -9,10 +10,10 @@ import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.lua.vm.Operators;
 import io.quorate.kv.protocol.CertificateNames;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.access.Operators;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.protocol.access.UserEditor;
