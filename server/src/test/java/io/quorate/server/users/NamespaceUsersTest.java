@@ -125,7 +125,7 @@ class NamespaceUsersTest {
 
     @Test
     void nodeWithoutAReplicaKnowsThatALoginIsRequired() throws IOException {
-        try (TestNodes nodes = TestNodes.replicated(directory, 2)) {
+        try (TestNodes nodes = TestNodes.replicated(directory, 3)) {
             TestNamespaces namespaces = new TestNamespaces(nodes);
             nodes.leader();
             namespaces.create("shop", "raft", 1);

@@ -94,7 +94,11 @@ public final class EtcdServices implements Destination {
         this.byName = Maps.uniqueIndex(methods, EtcdMethod::name);
         this.pages = new Pages(node, this, version);
         this.metrics =
-                new EtcdMetrics(meter, store, methods.stream().map(EtcdMethod::meter).toList());
+                new EtcdMetrics(
+                        node::status,
+                        meter,
+                        store,
+                        methods.stream().map(EtcdMethod::meter).toList());
     }
 
     /** Lets the node's meters find the largest keys, and the culprits of slow commands. */

@@ -25,6 +25,7 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * etcd's KV, Watch and Lease services at one node. It validates requests, but does not authorize
@@ -128,6 +129,12 @@ public interface EtcdStore extends AutoCloseable {
     default CompletableFuture<CompactionResponse> compact(CompactionRequest request) {
         return compact(request, PATIENT);
     }
+
+    /**
+     * Frees all that was compacted, even by the newest revision. It then waits a moment for the
+     * node to notice, unless it has space already.
+     */
+    CompletableFuture<Void> defragment(BooleanSupplier lacksSpace);
 
     CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request, Sender sender);
 

@@ -34,6 +34,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -233,6 +234,11 @@ final class ReplicatedStore implements EtcdStore {
     @Override
     public CompletableFuture<CompactionResponse> compact(CompactionRequest request, Sender sender) {
         return keys.compact(request, sender);
+    }
+
+    @Override
+    public CompletableFuture<Void> defragment(BooleanSupplier lacksSpace) {
+        return keys.defragment(PATIENT, lacksSpace);
     }
 
     @Override

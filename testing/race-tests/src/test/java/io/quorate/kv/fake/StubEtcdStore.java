@@ -29,6 +29,7 @@ import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.etcd.v3.TxnRequest;
 import io.quorate.kv.etcd.v3.TxnResponse;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** Supports only the methods that a subclass overrides. */
 public class StubEtcdStore implements EtcdStore {
@@ -138,4 +139,9 @@ public class StubEtcdStore implements EtcdStore {
 
     @Override
     public void wake() {}
+
+    @Override
+    public CompletableFuture<Void> defragment(BooleanSupplier lacksSpace) {
+        throw new UnsupportedOperationException();
+    }
 }
