@@ -74,7 +74,7 @@ class AddingCommandsTest {
                 "ltrim l 0 -1 | NONE",
                 "expire s 100 | NONE",
                 "script flush | NONE",
-                "eval redis.call('lset','l',0,'')redis.call('del','l') 0 | FREES",
+                "eval redis.call('lset','l',0,'')redis.call('del','job') 0 | FREES",
                 "eval redis.call('hset','h','paused',1)redis.call('del','no') 0 | NONE",
                 "eval redis.call('del','s')redis.call('setrange','t',2000,'x') 0 | ADDS",
                 "del l; eval redis.call('incr','s') 0 | ADDS",
@@ -87,6 +87,8 @@ class AddingCommandsTest {
         apply(
                 transaction(
                         "set s 1; rpush l a b c; xadd x 1-1 f v; xgroup create x g 0; xreadgroup group g c streams x >"));
+
+        apply(transaction("hset job name send data " + "x".repeat(20_000)));
 
         assertThat(store.tryOut(transaction(commands)).effect()).isEqualTo(expected);
     }
