@@ -1,7 +1,10 @@
 package io.quorate.kv.resp.program;
 
+import io.quorate.api.Bytes;
 import io.quorate.kv.program.Growth;
 import io.quorate.kv.resp.program.data.DataCommand;
+import io.quorate.kv.resp.program.data.Database;
+import io.quorate.kv.resp.program.data.Entry;
 import io.quorate.kv.resp.program.wire.CommandTable;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
@@ -33,6 +36,10 @@ final class AddingCommands {
     private boolean isInScript;
     private boolean scriptAdds;
     private boolean scriptDeletes;
+
+    /** The pages of a large collection are swept later, so no trial measures them. */
+    private boolean freesPages;
+
     private Growth growth = Growth.SLIGHT;
 
     /** The same commands, which report here. Outside a script, those that add data fail. */
@@ -43,7 +50,7 @@ final class AddingCommands {
             all.add(
                     switch (name) {
                         case "eval", "evalsha" -> around(command, this::runScript);
-                        case "del", "unlink" -> around(command, this::runDeletion);
+                        case "del", "unlink" -> deletion(command);
                         default ->
                                 NAMES.contains(name) ? around(command, this::runAddition) : command;
                     });
@@ -73,9 +80,29 @@ final class AddingCommands {
         }
     }
 
-    private void runDeletion(Runnable command) {
-        scriptDeletes = true;
-        command.run();
+    private DataCommand deletion(DataCommand command) {
+        return DataCommand.write(
+                command.name(),
+                command.arity(),
+                (db, request, reply) -> {
+                    scriptDeletes = true;
+                    freesPages =
+                            freesPages
+                                    || (isInScript
+                                            && request.parts().stream()
+                                                    .skip(1)
+                                                    .anyMatch(key -> hasPages(db, key)));
+                    command.handler().run(db, request, reply);
+                });
+    }
+
+    private static boolean hasPages(Database db, Bytes key) {
+        try {
+            Entry entry = db.get(key);
+            return entry != null && entry.hasPages();
+        } catch (RespError mayOnlyWrite) {
+            return false;
+        }
     }
 
     private void runAddition(Runnable command) {
@@ -88,6 +115,6 @@ final class AddingCommands {
     }
 
     Growth growth() {
-        return growth;
+        return growth == Growth.PREPARES && freesPages ? Growth.REMOVES : growth;
     }
 }
