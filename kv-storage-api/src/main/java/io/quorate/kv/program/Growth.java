@@ -28,8 +28,8 @@ public enum Growth {
     RELEASES,
 
     /**
-     * The call runs if it makes the state smaller, or adds at most 1 KiB, as a step that prepares a
-     * deletion does. Such steps may add only a few megabytes together.
+     * The call runs if it makes the state smaller, or adds at most 64 KiB, as a step that prepares
+     * a deletion does. Such steps may add only a few megabytes together.
      */
     PREPARES
 }

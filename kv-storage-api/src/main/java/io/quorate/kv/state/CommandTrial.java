@@ -23,10 +23,8 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
 
-    /** The most that a call of {@link Growth#SLIGHT} may add. */
+    /** The most that a call of {@link Growth#SLIGHT} or {@link Growth#PREPARES} may add. */
     private static final long SLIGHT_BYTES_MAX = 64 << 10;
-
-    private static final long PREPARATION_BYTES_MAX = 1 << 10;
 
     private final StateView state;
     private final Programs programs;
@@ -158,7 +156,7 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
         long bytes = change.bytes();
         if (growth == Growth.ADDS
                 || (growth == Growth.MEASURED && change.isAny() && bytes >= 0)
-                || (growth == Growth.PREPARES && bytes > PREPARATION_BYTES_MAX)
+                || (growth == Growth.PREPARES && bytes > SLIGHT_BYTES_MAX)
                 || (growth == Growth.SLIGHT && bytes > SLIGHT_BYTES_MAX)) {
             return SpaceForecast.of(SpaceEffect.ADDS);
         } else if (!change.isAny()) {

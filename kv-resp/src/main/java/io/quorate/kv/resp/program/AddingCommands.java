@@ -97,12 +97,8 @@ final class AddingCommands {
     }
 
     private static boolean hasPages(Database db, Bytes key) {
-        try {
-            Entry entry = db.get(key);
-            return entry != null && entry.hasPages();
-        } catch (RespError mayOnlyWrite) {
-            return false;
-        }
+        Entry entry = db.get(key);
+        return entry != null && entry.hasPages();
     }
 
     private void runAddition(Runnable command) {
