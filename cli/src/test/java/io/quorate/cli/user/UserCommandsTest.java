@@ -73,6 +73,7 @@ class UserCommandsTest {
                         "  role admin",
                         "user shop (1 token)",
                         "  read and write keys: prefix 'shop/'",
+                        "operators, whose roles count in all namespaces: ops",
                         "a login is required");
 
         done("user token shop --replace --save @second.token --token-file @ops.token");

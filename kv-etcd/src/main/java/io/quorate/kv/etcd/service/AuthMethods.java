@@ -247,6 +247,10 @@ final class AuthMethods {
     private static EtcdException error(
             Throwable failure, String code, Function<ErrorDetail, EtcdException> mistake) {
         Throwable cause = FutureFailure.of(failure);
+        if (cause instanceof KvFailure denied
+                && denied.detail().getCode().equals(KvErrorCode.PERMISSION_DENIED)) {
+            return EtcdException.permissionDenied();
+        }
         return cause instanceof KvFailure refused && refused.detail().getCode().equals(code)
                 ? mistake.apply(refused.detail())
                 : EtcdException.of(failure);

@@ -2,6 +2,7 @@ package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Refusals;
@@ -63,7 +64,9 @@ final class AsyncReply {
         }
         ErrorDetail why = KvFailure.of(failure).detail();
         String reason = Text.of(Bytes.utf8(why.getMessage()));
-        if (why.getOutcomeUnknown()) {
+        if (why.getCode().equals(KvErrorCode.PERMISSION_DENIED)) {
+            return new RespError("NOPERM " + reason);
+        } else if (why.getOutcomeUnknown()) {
             return new RespError("ERR the change may or may not have been made: " + reason);
         }
         return Refusals.errorOf(why);
