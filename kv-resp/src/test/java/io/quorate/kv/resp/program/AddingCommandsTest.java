@@ -76,7 +76,7 @@ class AddingCommandsTest {
                 "script flush | NONE",
                 "eval redis.call('lset','l',0,'')redis.call('del','job') 0 | FREES",
                 "eval redis.call('hset','h','paused',1)redis.call('del','no') 0 | NONE",
-                "eval redis.call('del','s')redis.call('setrange','t',99000,'x') 0 | ADDS",
+                "eval redis.call('del','s')redis.call('set','t',string.rep('x',99000)) 0 | ADDS",
                 "del l; eval redis.call('incr','s') 0 | ADDS",
                 "eval redis.call('del','l') 0; incr s | ADDS",
                 "set s 2 | ADDS",
