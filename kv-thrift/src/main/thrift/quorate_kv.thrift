@@ -449,6 +449,10 @@ struct BackupProgress {
   5: i64 spool_bytes
   // Why the last attempt has failed; empty if it has not.
   6: string problem
+  // The greatest age among the node's further namespaces; age_millis includes it.
+  7: i64 further_age_millis
+  // Present while backups may be encrypted to earlier recipients: about how much longer.
+  8: optional i64 old_key_millis
 }
 
 struct ConcernStatus {
@@ -552,6 +556,9 @@ struct StatusReply {
   140: optional BackupProgress backup
   // The namespace that this status is about; empty for default.
   150: string namespace_name
+  // In a further namespace: the size of its keys and values, and its quota, which is 0 for none.
+  151: i64 namespace_bytes
+  152: i64 quota_bytes
   // Whether the digest is of the requested position. It is then the SHA-256 of the state as a
   // snapshot, and compares only with others of that kind.
   160: bool digest_of_snapshot

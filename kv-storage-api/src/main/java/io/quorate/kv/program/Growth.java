@@ -25,5 +25,11 @@ public enum Growth {
      * The call lets the program free what calls of {@link #REMOVES} have added, as a compaction
      * does.
      */
-    RELEASES
+    RELEASES,
+
+    /**
+     * The call runs if it makes the state smaller, or adds at most 64 KiB, as a step that prepares
+     * a deletion does. Such steps may add only a few megabytes together.
+     */
+    PREPARES
 }

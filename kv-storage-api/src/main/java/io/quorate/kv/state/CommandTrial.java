@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
 
-    /** The most that a call of {@link Growth#SLIGHT} may add. */
+    /** The most that a call of {@link Growth#SLIGHT} or {@link Growth#PREPARES} may add. */
     private static final long SLIGHT_BYTES_MAX = 64 << 10;
 
     private final StateView state;
@@ -156,10 +156,13 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
         long bytes = change.bytes();
         if (growth == Growth.ADDS
                 || (growth == Growth.MEASURED && change.isAny() && bytes >= 0)
+                || (growth == Growth.PREPARES && bytes > SLIGHT_BYTES_MAX)
                 || (growth == Growth.SLIGHT && bytes > SLIGHT_BYTES_MAX)) {
             return SpaceForecast.of(SpaceEffect.ADDS);
         } else if (!change.isAny()) {
             return SpaceForecast.of(SpaceEffect.NONE);
+        } else if (growth == Growth.PREPARES && bytes >= 0) {
+            return new SpaceForecast(SpaceEffect.NONE, bytes);
         } else if (growth == Growth.SLIGHT) {
             return change.shrinksAFamily()
                     ? new SpaceForecast(SpaceEffect.FREES, Math.min(0, bytes))

@@ -69,13 +69,23 @@ public final class Callers {
     }
 
     /** The callers of {@code default}, in a cluster that may have further namespaces. */
-    Callers besideNamespaces(BooleanSupplier areInUse) {
-        return new Callers(file, stored, clock, new Prefixes(Optional.empty(), areInUse), null);
+    Callers besideNamespaces(BooleanSupplier areInUse, BooleanSupplier anyRequiresLogin) {
+        return new Callers(
+                file,
+                stored,
+                clock,
+                new Prefixes(Optional.empty(), areInUse, anyRequiresLogin),
+                null);
     }
 
     /** The callers of a further namespace, given those of {@code default}. */
     Callers inNamespace(String name, Supplier<UserIndex> users) {
-        return new Callers(file, users, clock, new Prefixes(Optional.of(name), () -> true), this);
+        return new Callers(
+                file,
+                users,
+                clock,
+                new Prefixes(Optional.of(name), () -> true, prefixes.areRequired()),
+                this);
     }
 
     /** The part of a caller that identifies it. */
@@ -125,9 +135,9 @@ public final class Callers {
     }
 
     /**
-     * A cluster that has never stored a user ignores tokens. One that is open to all ignores
-     * certificates, so that operators do not lose their rights halfway through creating their own
-     * user.
+     * A cluster that has never stored a user ignores tokens, unless a namespace requires a login.
+     * One that is open to all ignores certificates, so that operators do not lose their rights
+     * halfway through creating their own user.
      */
     private boolean ignoresCredentials(Caller caller, Rights anonymous) {
         if (caller.token().isEmpty()) {
@@ -253,7 +263,14 @@ public final class Callers {
                 ? inCluster.flatMap(rights -> users.anonymous()).map(Rights::asTenant)
                 : inCluster
                         .filter(rights -> rights.has(KvRole.ADMIN))
-                        .flatMap(rights -> users.anonymous());
+                        .flatMap(
+                                rights ->
+                                        users.anonymous()
+                                                .map(
+                                                        own ->
+                                                                rights.isOperator()
+                                                                        ? own
+                                                                        : own.asTenant()));
     }
 
     public boolean admitsAnonymous() {
@@ -262,7 +279,9 @@ public final class Callers {
 
     private boolean ignoresTokens() {
         return stored.get().isUnused()
-                && (cluster == null ? file.isEmpty() : cluster.ignoresTokens());
+                && (cluster == null
+                        ? file.isEmpty() && !prefixes.areRequired().getAsBoolean()
+                        : cluster.ignoresTokens());
     }
 
     /**
@@ -312,7 +331,10 @@ public final class Callers {
     /** What the guard of the pages needs to know of a user. */
     public Users.Finding finding(Rights rights) {
         Rights counted = forStatus(rights);
+        // The pages for admins, such as the config, are about the whole node.
+        boolean isConfined = cluster == null && counted.has(KvRole.NODE) && !counted.isOperator();
         return counted.role()
+                .map(role -> isConfined ? KvRole.WRITE : role)
                 .map(role -> Users.Finding.of(new User(counted.user(), Role.valueOf(role.name()))))
                 .orElseGet(
                         () ->

@@ -247,6 +247,10 @@ final class AuthMethods {
     private static EtcdException error(
             Throwable failure, String code, Function<ErrorDetail, EtcdException> mistake) {
         Throwable cause = FutureFailure.of(failure);
+        if (cause instanceof KvFailure denied
+                && denied.detail().getCode().equals(KvErrorCode.PERMISSION_DENIED)) {
+            return EtcdException.permissionDenied();
+        }
         return cause instanceof KvFailure refused && refused.detail().getCode().equals(code)
                 ? mistake.apply(refused.detail())
                 : EtcdException.of(failure);
@@ -282,7 +286,9 @@ final class AuthMethods {
 
     private CompletableFuture<Message> authenticate(AuthenticateRequest request, CallGuard guard) {
         // Told that it needs no login, a client would go on without a token, in another namespace.
-        if (!access.isEnabled() && !namesNamespace(request)) {
+        if (!access.isEnabled()
+                && !namesNamespace(request)
+                && !control.mayBeOfAnotherNamespace(request.getName())) {
             return CompletableFuture.failedFuture(
                     EtcdException.ofServer(
                             Code.FAILED_PRECONDITION, "authentication is not enabled"));
@@ -296,14 +302,18 @@ final class AuthMethods {
                 .handle(
                         (token, failure) -> {
                             if (failure != null) {
-                                throw error(
-                                        failure,
-                                        KvErrorCode.UNAUTHENTICATED,
-                                        why -> EtcdException.wrongPassword());
+                                throw loginError(KvFailure.of(failure).detail());
                             }
                             return withHeader(
                                     AuthenticateResponse.newBuilder().setToken(token.secret()));
                         });
+    }
+
+    /** Clients repeat a login only after UNAVAILABLE. */
+    private static EtcdException loginError(ErrorDetail why) {
+        return why.getCode().equals(KvErrorCode.UNAUTHENTICATED)
+                ? EtcdException.wrongPassword()
+                : EtcdException.ofServer(Code.UNAVAILABLE, why.getMessage());
     }
 
     private static boolean namesNamespace(AuthenticateRequest login) {

@@ -64,9 +64,8 @@ final class AsyncReply {
         }
         ErrorDetail why = KvFailure.of(failure).detail();
         String reason = Text.of(Bytes.utf8(why.getMessage()));
-        if (why.getCode().equals(KvErrorCode.UNAUTHENTICATED)) {
-            return Authorization.wrongPassword();
-
+        if (why.getCode().equals(KvErrorCode.PERMISSION_DENIED)) {
+            return new RespError("NOPERM " + reason);
         } else if (why.getOutcomeUnknown()) {
             return new RespError("ERR the change may or may not have been made: " + reason);
         }

@@ -1,16 +1,23 @@
 package io.quorate.kv.resp.program;
 
+import io.quorate.api.Bytes;
 import io.quorate.kv.program.Growth;
 import io.quorate.kv.resp.program.data.DataCommand;
+import io.quorate.kv.resp.program.data.Database;
+import io.quorate.kv.resp.program.data.Entry;
 import io.quorate.kv.resp.program.wire.CommandTable;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Notices whether the trial of a call reaches a command that adds data: alone, in a transaction or
- * in a script. These are the commands that Redis refuses when it is out of memory.
+ * Notices whether the trial of a call reaches a command that adds data. These are the commands that
+ * Redis refuses when it is out of memory.
+ *
+ * <p>A script may run them if it also deletes a key, and is then judged by its effect: libraries of
+ * job queues mark and log what they clean up.
  */
 final class AddingCommands {
 
@@ -26,29 +33,84 @@ final class AddingCommands {
                     """
                             .split("\\s+"));
 
-    private boolean isReached;
+    private boolean isInScript;
+    private boolean scriptAdds;
+    private boolean scriptDeletes;
 
-    /** The same commands, except that those that add data only report here, and fail. */
+    /** The pages of a large collection are swept later, so no trial measures them. */
+    private boolean freesPages;
+
+    private Growth growth = Growth.SLIGHT;
+
+    /** The same commands, which report here. Outside a script, those that add data fail. */
     CommandTable<DataCommand> replaceIn(CommandTable<DataCommand> commands) {
         List<DataCommand> all = new ArrayList<>();
         for (String name : commands.names()) {
             DataCommand command = commands.named(name).orElseThrow();
-            all.add(NAMES.contains(name) ? reporting(command) : command);
+            all.add(
+                    switch (name) {
+                        case "eval", "evalsha" -> around(command, this::runScript);
+                        case "del", "unlink" -> deletion(command);
+                        default ->
+                                NAMES.contains(name) ? around(command, this::runAddition) : command;
+                    });
         }
         return new CommandTable<>(all);
     }
 
-    private DataCommand reporting(DataCommand command) {
+    private static DataCommand around(DataCommand command, Consumer<Runnable> runner) {
+        return DataCommand.write(
+                command.name(),
+                command.arity(),
+                (db, request, reply) ->
+                        runner.accept(() -> command.handler().run(db, request, reply)));
+    }
+
+    private void runScript(Runnable script) {
+        isInScript = true;
+        scriptAdds = false;
+        scriptDeletes = false;
+        try {
+            script.run();
+        } finally {
+            isInScript = false;
+            if (scriptAdds && growth != Growth.ADDS) {
+                growth = scriptDeletes ? Growth.PREPARES : Growth.ADDS;
+            }
+        }
+    }
+
+    private DataCommand deletion(DataCommand command) {
         return DataCommand.write(
                 command.name(),
                 command.arity(),
                 (db, request, reply) -> {
-                    isReached = true;
-                    throw new RespError("ERR the command adds data");
+                    scriptDeletes = true;
+                    freesPages =
+                            freesPages
+                                    || (isInScript
+                                            && request.parts().stream()
+                                                    .skip(1)
+                                                    .anyMatch(key -> hasPages(db, key)));
+                    command.handler().run(db, request, reply);
                 });
     }
 
+    private static boolean hasPages(Database db, Bytes key) {
+        Entry entry = db.get(key);
+        return entry != null && entry.hasPages();
+    }
+
+    private void runAddition(Runnable command) {
+        if (!isInScript) {
+            growth = Growth.ADDS;
+            throw new RespError("ERR the command adds data");
+        }
+        scriptAdds = true;
+        command.run();
+    }
+
     Growth growth() {
-        return isReached ? Growth.ADDS : Growth.SLIGHT;
+        return growth == Growth.PREPARES && freesPages ? Growth.REMOVES : growth;
     }
 }
