@@ -1,31 +1,23 @@
 package io.quorate.cli;
 
 import io.quorate.admin.json.Json;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.ConsensusException;
 import io.quorate.api.Providers;
-import io.quorate.api.RecordSummary;
 import io.quorate.api.StorageProvider;
-import io.quorate.api.StorageReport;
 import io.quorate.cli.command.Amount;
-import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.JsonCommand;
-import io.quorate.cli.command.Table;
-import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
-import io.quorate.server.config.NodeConfig;
-import io.quorate.server.node.NodeTrial;
-import io.quorate.server.node.RecoveryAdvice;
-import java.io.PrintWriter;
-import java.nio.file.Files;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,7 +26,7 @@ import picocli.CommandLine.ScopeType;
 /** {@code quorate wal}. */
 @Command(
         name = "wal",
-        description = "Inspects the log of a stopped node. Changes nothing.",
+        description = "Inspects the logs of a stopped node. Changes nothing.",
         footer = {
             "  quorate wal inspect data/node-1",
             "  quorate wal inspect data/node-1 --records 20 --json",
@@ -49,6 +41,13 @@ final class WalCommand extends JsonCommand {
             description = "The storage that wrote the log (default: ${DEFAULT-VALUE}).")
     private String storage = "wal";
 
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAME",
+            scope = ScopeType.INHERIT,
+            description = "Only this namespace (default: all that the node has).")
+    private @Nullable String namespace;
+
     @Override
     public Integer call() {
         throw new UsageException("use 'quorate wal inspect DIR' or 'quorate wal verify DIR'");
@@ -58,14 +57,14 @@ final class WalCommand extends JsonCommand {
             name = "inspect",
             mixinStandardHelpOptions = true,
             description = {
-                "Shows the node, files, positions, epochs and snapshots of a log.",
-                "Exit code 1 if it is damaged."
+                "Shows the node, files, positions, epochs and snapshots of each namespace's log.",
+                "Exit code 1 if one is damaged."
             },
             footer = {
                 "  quorate wal inspect data/node-1",
                 "  quorate wal inspect data/node-1 --records 20"
             })
-    @Uses({Uses.JSON, "--storage"})
+    @Uses({Uses.JSON, "--storage", "--namespace"})
     int inspect(
             @Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory,
             @Option(
@@ -73,197 +72,107 @@ final class WalCommand extends JsonCommand {
                             paramLabel = "N",
                             defaultValue = "0",
                             description = "Also shows the newest N records.")
-                    int records) {
+                    int records)
+            throws IOException {
         if (records < 0) {
             throw new UsageException("--records " + records + " is negative");
         }
-        return readAndReport(directory, new LogContents(records), true);
+        return run(new LogCheck(directory, records, false));
     }
 
     @Command(
             name = "verify",
             mixinStandardHelpOptions = true,
             description = {
-                "Verifies everything that the node reads at startup, including its store.",
-                "Exit code 1 if it would not start; the output gives the reason, and "
+                "Verifies everything that the node reads at startup, including the store of each namespace.",
+                "Exit code 1 if it or a replica would not start; the output gives the reason, and "
                         + "locates any damage."
             },
             footer = "  quorate wal verify data/node-1 --json")
-    @Uses({Uses.JSON, "--storage"})
-    int verify(@Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory) {
-        return readAndReport(directory, new LogContents(0), false);
+    @Uses({Uses.JSON, "--storage", "--namespace"})
+    int verify(@Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory)
+            throws IOException {
+        return run(new LogCheck(directory, 0, true));
     }
 
-    /**
-     * Reads the log and prints the outcome.
-     *
-     * @param inspect true to list the contents; false to check that the node would start
-     */
-    private int readAndReport(Path directory, LogContents contents, boolean inspect) {
+    private int run(LogCheck check) throws IOException {
+        Map<String, LogFinding> findings = find(check);
+        Optional<LogFinding> bad =
+                findings.values().stream()
+                        .filter(each -> !(each instanceof LogFinding.Sound))
+                        .findFirst();
+        LogFinding first = findings.values().iterator().next();
+        Json json = bad.orElse(first).json();
+        if (findings.keySet().equals(Set.of(NamespaceRouter.DEFAULT))) {
+            report(json, () -> print(first, check));
+        } else {
+            json.put(
+                    "namespaces",
+                    findings.entrySet().stream()
+                            .map(each -> each.getValue().json().put("name", each.getKey()))
+                            .toList());
+            report(json, () -> print(findings, check));
+        }
+        return bad.isPresent() ? ExitCode.FAILED : ExitCode.DONE;
+    }
+
+    private Map<String, LogFinding> find(LogCheck check) throws IOException {
         StorageProvider provider =
                 UsageException.ifInvalid(() -> Providers.storages().named(storage));
-        try {
-            Path log = storageIn(directory);
-            StorageReport report = read(provider, log, contents);
-            if (inspect) {
-                report(asJson(report, contents), () -> print(out(), report, contents));
-                return ExitCode.DONE;
-            }
-            Optional<String> refusal = refusal(directory, provider, log, report);
-            if (refusal.isPresent()) {
-                report(
-                        new Json().put("sound", false).put("problem", refusal.get()),
-                        "the node does not start: " + refusal.get());
-                return ExitCode.FAILED;
-            }
-            String records = Amount.of(contents.count(), "records");
-            report(
-                    asJson(report, contents),
-                    "sound: " + records + ", " + Amount.of(contents.bytes(), "bytes"));
-            return ExitCode.DONE;
-        } catch (ConsensusException e) {
-            if (!(e.error() instanceof ConsensusError.Corrupt damage)) {
-                throw e;
-            }
-            reportDamage(directory, damage);
-            return ExitCode.FAILED;
+        Map<String, LogFinding> findings = new LinkedHashMap<>();
+        if (isWanted(NamespaceRouter.DEFAULT)) {
+            findings.put(NamespaceRouter.DEFAULT, check.ofFirst(provider));
+        }
+        if (!NamespaceRouter.DEFAULT.equals(namespace)) {
+            findings.putAll(check.ofNamespaces(this::isWanted));
+        }
+        if (findings.isEmpty()) {
+            throw new UsageException(
+                    check.directory()
+                            + " has no replica of namespace "
+                            + namespace
+                            + "; leave out --namespace to see which it has");
+        }
+        return findings;
+    }
+
+    private boolean isWanted(String name) {
+        return namespace == null || namespace.equals(name);
+    }
+
+    private void print(LogFinding finding, LogCheck check) {
+        if (finding instanceof LogFinding.Sound sound && !check.isTrial()) {
+            sound.listing().print(out());
+        } else {
+            out().println(finding.text());
         }
     }
 
-    /**
-     * Reads the log. If the cluster has changed its engine, reads it a second time, to decode each
-     * log group with the engine that wrote it.
-     */
-    private static StorageReport read(StorageProvider provider, Path log, LogContents contents) {
-        StorageReport report = provider.inspect(log, contents);
-        SortedMap<Integer, String> engines = NodeTrial.engines(provider, log, report);
-        if (engines.containsValue(report.engine())) {
-            return report;
+    /** Lists the files of each log once. The word "sound" appears only if it holds for all. */
+    private void print(Map<String, LogFinding> findings, LogCheck check) {
+        Set<UUID> listed = new HashSet<>();
+        findings.forEach(
+                (name, finding) -> {
+                    out().print(
+                                    name.equals(LogCheck.SHARED)
+                                            ? "further namespaces: "
+                                            : "namespace " + name + ": ");
+                    if (!(finding instanceof LogFinding.Sound sound)) {
+                        out().println(finding.text());
+                    } else if (check.isTrial()) {
+                        out().println(sound.listing().size());
+                    } else if (listed.add(sound.listing().report().incarnation())) {
+                        sound.listing().print(out());
+                    } else {
+                        out().println(
+                                        "in the same files, engine "
+                                                + sound.listing().report().engine());
+                        sound.listing().printGroups(out());
+                    }
+                });
+        if (check.isTrial()
+                && findings.values().stream().allMatch(LogFinding.Sound.class::isInstance)) {
+            out().println("sound: " + Amount.of(findings.size(), "namespaces"));
         }
-        contents.restartWith(engines);
-        provider.inspect(log, contents);
-        return new StorageReport(
-                report.cluster(),
-                report.node(),
-                Objects.requireNonNull(engines.get(engines.lastKey())),
-                report.incarnation(),
-                report.files(),
-                report.groups().stream()
-                        .filter(group -> engines.containsKey(group.group()))
-                        .toList());
-    }
-
-    /** Why the node would refuse to start although its log is readable; empty if it would start. */
-    private static Optional<String> refusal(
-            Path directory, StorageProvider provider, Path log, StorageReport report) {
-        try {
-            NodeTrial.run(directory, provider, log, report);
-            return Optional.empty();
-        } catch (RuntimeException e) {
-            if (e instanceof ConsensusException known
-                    && known.error() instanceof ConsensusError.Corrupt) {
-                throw e;
-            }
-            return Optional.of(CommandRunner.message(e));
-        }
-    }
-
-    /** The folder of the log: the subfolder for consensus, if this is a node's data directory. */
-    private static Path storageIn(Path directory) {
-        Path within = directory.resolve(NodeConfig.CONSENSUS_FOLDER);
-        return Files.isDirectory(within) ? within : directory;
-    }
-
-    private void reportDamage(Path directory, ConsensusError.Corrupt damage) {
-        String advice = TypedName.in(RecoveryAdvice.withoutConfig(directory, damage));
-        report(
-                new Json()
-                        .put("sound", false)
-                        .put("file", damage.file())
-                        .put("offset", damage.offset())
-                        .put("problem", damage.detail())
-                        .put("cure", advice),
-                "damaged: %s at offset %s: %s%n%s"
-                        .formatted(damage.file(), damage.offset(), damage.detail(), advice));
-    }
-
-    private static void print(PrintWriter out, StorageReport report, LogContents contents) {
-        out.printf(
-                "node %s of cluster %s, engine %s, incarnation %s%n",
-                report.node(), report.cluster(), report.engine(), report.incarnation());
-        Table files = new Table("file", "bytes", "");
-        for (StorageReport.FileReport file : report.files()) {
-            files.row(Path.of(file.name()).getFileName(), file.bytes(), file.detail());
-        }
-        files.print(out);
-        for (StorageReport.GroupReport group : report.groups()) {
-            String snapshot =
-                    group.snapshot()
-                            .map(
-                                    found ->
-                                            "snapshot at position %s of %s bytes"
-                                                    .formatted(found.position(), found.size()))
-                            .orElse("no snapshot");
-            out.printf(
-                    "group %s: records %s to %s, %s, %s%n",
-                    group.group(),
-                    group.firstLsn(),
-                    group.lastLsn(),
-                    contents.of(group.group()),
-                    snapshot);
-        }
-        if (!contents.newest().isEmpty()) {
-            Table records = new Table("group", "record", "bytes", "positions", "epoch", "");
-            for (LogContents.Line line : contents.newest()) {
-                RecordSummary summary = line.summary();
-                records.row(
-                        line.group(),
-                        line.lsn(),
-                        line.bytes(),
-                        summary.firstPosition() + " to " + summary.lastPosition(),
-                        summary.epoch(),
-                        summary.kind());
-            }
-            records.print(out);
-        }
-    }
-
-    private static Json asJson(StorageReport report, LogContents contents) {
-        List<Json> files = new ArrayList<>();
-        for (StorageReport.FileReport file : report.files()) {
-            files.add(
-                    new Json()
-                            .put("file", file.name())
-                            .put("bytes", file.bytes())
-                            .put("detail", file.detail()));
-        }
-        List<Json> groups = new ArrayList<>();
-        report.groups().forEach(group -> groups.add(asJson(group, contents.of(group.group()))));
-        List<Json> records = contents.newest().stream().map(LogContents.Line::json).toList();
-        return new Json()
-                .put("sound", true)
-                .put("cluster", report.cluster())
-                .put("node", report.node().value())
-                .put("engine", report.engine())
-                .put("incarnation", report.incarnation())
-                .put("records", contents.count())
-                .put("bytes", contents.bytes())
-                .put("files", files)
-                .put("groups", groups)
-                .put("newest", records);
-    }
-
-    private static Json asJson(StorageReport.GroupReport group, LogContents.Span span) {
-        return new Json()
-                .put("group", group.group())
-                .put("firstRecord", group.firstLsn())
-                .put("lastRecord", group.lastLsn())
-                .put("firstPosition", span.firstPosition())
-                .put("lastPosition", span.lastPosition())
-                .put("firstEpoch", span.firstEpoch())
-                .put("lastEpoch", span.lastEpoch())
-                .put(
-                        "snapshotPosition",
-                        group.snapshot().map(snapshot -> snapshot.position()).orElse(0L));
     }
 }

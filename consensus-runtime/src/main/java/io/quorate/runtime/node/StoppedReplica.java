@@ -1,7 +1,6 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.LogListener;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotStore;
@@ -11,53 +10,47 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalFolder;
-import io.quorate.runtime.storage.WalStorageProvider;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Internal: one group in the storage of a stopped node, for reading. No file changes. */
+/**
+ * Internal: one group in the storage of a stopped node, for reading or a dry run. No file changes.
+ */
 public final class StoppedReplica implements Storage {
-
-    private static final LogListener NO_WRITES =
-            new LogListener() {
-                @Override
-                public void durable(long lsn) {}
-
-                @Override
-                public void failed(ConsensusError error) {}
-            };
 
     private final Storage storage;
     private final StoredReplica replica;
     private final CatalogContents catalog;
     private final Path folder;
+    private final Runnable onClose;
+    private final Map<Integer, Bytes> notes;
 
-    private StoppedReplica(
-            Storage storage, StoredReplica replica, CatalogContents catalog, Path folder) {
+    StoppedReplica(
+            Storage storage,
+            StoredReplica replica,
+            CatalogContents catalog,
+            Path folder,
+            Runnable onClose) {
         this.storage = storage;
         this.replica = replica;
         this.catalog = catalog;
         this.folder = folder;
+        this.onClose = onClose;
+        this.notes = new ConcurrentHashMap<>(replica.notes());
     }
 
     /** Opens the node's storage; empty if the node does not store the group. */
-    public static Optional<StoppedReplica> open(StorageContext node, int group) {
-        Storage storage = new WalStorageProvider().openForTrial(node);
-        CatalogContents catalog = new CatalogContents();
-        try (ReplicaLog log = storage.openLog(SharedStorage.CATALOG, NO_WRITES)) {
-            log.replay((lsn, record) -> catalog.apply(record));
-        } catch (RuntimeException e) {
-            storage.close();
-            throw e;
-        }
-        StoredReplica replica = catalog.get(group);
-        if (replica == null) {
-            storage.close();
+    public static Optional<StoppedReplica> open(StorageContext context, int group) {
+        StoppedNode node = StoppedNode.open(context);
+        if (!node.groups().contains(group)) {
+            node.close();
             return Optional.empty();
         }
-        return Optional.of(new StoppedReplica(storage, replica, catalog, node.directory()));
+        return Optional.of(node.replica(group, node::close));
     }
 
     /** As {@link #open}, for the storage in a folder; empty also if the folder has none. */
@@ -106,16 +99,16 @@ public final class StoppedReplica implements Storage {
 
     @Override
     public Optional<Bytes> note(int key) {
-        return Optional.ofNullable(replica.notes().get(key));
+        return Optional.ofNullable(notes.get(key));
     }
 
     @Override
     public void putNote(int key, Bytes note) {
-        throw new IllegalStateException("no engine runs on the storage of a stopped node");
+        notes.put(key, note);
     }
 
     @Override
     public void close() {
-        storage.close();
+        onClose.run();
     }
 }

@@ -10,7 +10,8 @@
  *       GroupTransport} and {@code SharedHost}. It begins by a {@code GroupFounding} or a {@code
  *       GroupRestore}.
  *   <li>What the node stores about its groups: {@code Catalog}, {@code StoredReplica}, {@code
- *       Lineage}. {@link SharedRepair} repairs the storage.
+ *       Lineage}. {@link SharedRepair} repairs the storage, and {@link StoppedNode} reads it for
+ *       tools.
  *   <li>Work for all groups, in the {@code NodeLoop}: {@code WakeScheduler} wakes sleeping groups,
  *       {@code LeaderBalancer} spreads the leaders, and {@code LogBudget} bounds the log.
  *   <li>Between nodes: {@code Frame}, {@code NodeMessage}, {@code PeerNodes}, {@code Admission},

@@ -1,6 +1,7 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.Settings;
+import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,13 @@ public final class WalFolder {
                 owner.engine(),
                 folder,
                 Settings.defaults(new WalStorageProvider()));
+    }
+
+    /**
+     * As {@link SharedStorage#batches}, for a storage that {@link WalStorageProvider} has opened.
+     */
+    public static long batchesOf(Storage storage) {
+        return ((WalStorage) storage).lane().batches();
     }
 
     /** Whether the folder has the storage of a node with many groups. */

@@ -108,6 +108,11 @@ public final class SavedCatalog implements NodeService {
         return encoded + " " + Hashing.crc32c().hashString(encoded, StandardCharsets.UTF_8) + "\n";
     }
 
+    /** The copy in a stopped node's folder; an empty one if it has none. */
+    public static NamespaceCatalog in(Path folder) {
+        return load(folder.resolve(FILE)).orElse(NamespaceCatalog.getDefaultInstance());
+    }
+
     /** Empty if the file is missing or damaged. */
     static Optional<NamespaceCatalog> load(Path file) {
         if (!Files.exists(file)) {

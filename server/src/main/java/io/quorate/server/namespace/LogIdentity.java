@@ -2,7 +2,6 @@ package io.quorate.server.namespace;
 
 import io.quorate.api.support.DurableFiles;
 import io.quorate.runtime.node.NestedNode;
-import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,8 +41,8 @@ final class LogIdentity {
 
     private final Path file;
 
-    LogIdentity(NodeConfig config) {
-        this.file = config.dataDirectory().resolve(FILE);
+    LogIdentity(Path nodeFolder) {
+        this.file = nodeFolder.resolve(FILE);
     }
 
     private String read() throws IOException {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 record ReplicaFolder(Path path) {
     private static final String OWNER = "namespace";
     private static final String ENDED = "ended";
+    static final String LOG = "log";
     static final String KEPT_SUFFIX = "-deleted";
     private static final Pattern OWNER_FORMAT =
             Pattern.compile("([0-9a-f]{16}) (\\S+) ([1-9]\\d{0,17}) ([1-9]\\d{0,17})\n");
@@ -37,7 +38,7 @@ record ReplicaFolder(Path path) {
 
     /** The log that the replicas of a node share. */
     static Path logOf(NodeConfig config) {
-        return parentOf(config).resolve("log");
+        return parentOf(config).resolve(LOG);
     }
 
     static ReplicaFolder of(NodeConfig config, int group) {
@@ -51,11 +52,15 @@ record ReplicaFolder(Path path) {
 
     /** The groups that have a file whose name is their number and a suffix. */
     static List<Integer> groups(NodeConfig config, String suffix) throws IOException {
-        if (!Files.isDirectory(parentOf(config))) {
+        return groupsIn(parentOf(config), suffix);
+    }
+
+    static List<Integer> groupsIn(Path parent, String suffix) throws IOException {
+        if (!Files.isDirectory(parent)) {
             return List.of();
         }
         Pattern format = Pattern.compile("([1-9][0-9]{0,4})" + Pattern.quote(suffix));
-        try (Stream<Path> files = Files.list(parentOf(config))) {
+        try (Stream<Path> files = Files.list(parent)) {
             return files.map(file -> format.matcher(file.getFileName().toString()))
                     .filter(Matcher::matches)
                     .map(name -> Integer.valueOf(name.group(1)))

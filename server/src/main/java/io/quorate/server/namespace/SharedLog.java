@@ -77,7 +77,7 @@ final class SharedLog {
         this.files = files;
         this.catalog = catalog;
         this.saved = saved;
-        this.identity = new LogIdentity(config);
+        this.identity = new LogIdentity(config.dataDirectory());
         this.overview = overview;
         this.mayServeAlone = config.mayServeAlone();
     }

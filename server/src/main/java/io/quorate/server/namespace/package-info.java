@@ -7,6 +7,7 @@
  *       {@code ReplicaFailures}, {@code ReplicaFolder}.
  *   <li>Its parts: {@code ReplicaOpener}, {@code NamespaceReport}, and its {@code Quota}.
  *   <li>From and to backups: {@code UploadedBackups}, {@link NamespaceSalvage}.
+ *   <li>Checking a stopped node's files: {@link NamespaceTrial}.
  * </ul>
  */
 @NullMarked

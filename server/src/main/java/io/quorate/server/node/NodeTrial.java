@@ -1,22 +1,12 @@
 package io.quorate.server.node;
 
-import io.quorate.api.ConsensusError;
-import io.quorate.api.Member;
-import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.StorageReport;
-import io.quorate.kv.KvLimits;
-import io.quorate.kv.KvStore;
-import io.quorate.kv.KvStoreContext;
-import io.quorate.kv.KvStoreProvider;
-import io.quorate.kv.state.VersionedStore;
-import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.StoredGroup;
-import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.digest.RebuiltStateMachine;
 import io.quorate.server.trial.EngineTrial;
@@ -24,9 +14,7 @@ import io.quorate.server.trial.TrialState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -47,14 +35,10 @@ public final class NodeTrial {
      * @throws RuntimeException the exception that a real start would throw
      */
     public static void run(Path folder, StorageProvider storages, Path log, StorageReport owner) {
-        Optional<ConsensusError.Diverged> diverged = new DivergenceMark(folder).read();
-        if (diverged.isPresent()) {
-            throw diverged.get().asException();
-        }
         EngineTrial.run(
                 storages,
                 context(storages, log, owner),
-                placeholderMembers(owner.node()),
+                EngineTrial.placeholderMembers(owner.node()),
                 engine -> Map.of(),
                 state(folder));
     }
@@ -83,7 +67,7 @@ public final class NodeTrial {
     }
 
     private static StateMachine state(Path folder) {
-        StateMachine machine = new TrialState(applied(folder.resolve(NodeConfig.STORE_FOLDER)));
+        StateMachine machine = TrialState.in(folder);
         try {
             return new Rebuild(folder).loadInto(machine)
                     ? new RebuiltStateMachine(machine)
@@ -92,30 +76,5 @@ public final class NodeTrial {
             throw new UncheckedIOException(
                     "the state that this node was given cannot be read: " + e.getMessage(), e);
         }
-    }
-
-    /**
-     * The applied position of the store in a directory, whichever provider wrote it; 0 if there is
-     * no store.
-     */
-    private static long applied(Path directory) {
-        for (KvStoreProvider stores : KvStoreProvider.all().all()) {
-            Optional<KvStore> found =
-                    stores.openForTrial(
-                            new KvStoreContext(
-                                    directory, KvLimits.DEFAULT, false, Settings.defaults(stores)));
-            if (found.isPresent()) {
-                try (KvStore store = found.get()) {
-                    return new VersionedStore(store).appliedPosition();
-                }
-            }
-        }
-        return 0;
-    }
-
-    /** Two placeholder voters. A single voter would elect itself during the dry run. */
-    private static List<Member> placeholderMembers(NodeId self) {
-        NodeId other = NodeId.of(self.value() == 1 ? 2 : 1);
-        return List.of(Member.voter(self, "here"), Member.voter(other, "nowhere"));
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
@@ -35,6 +36,12 @@ public final class EngineTrial {
 
     private EngineTrial() {}
 
+    /** Two placeholder voters. A single voter would elect itself during the dry run. */
+    public static List<Member> placeholderMembers(NodeId self) {
+        NodeId other = NodeId.of(self.value() == 1 ? 2 : 1);
+        return List.of(Member.voter(self, "here"), Member.voter(other, "nowhere"));
+    }
+
     /**
      * Returns normally if the engine can start.
      *
@@ -50,28 +57,39 @@ public final class EngineTrial {
             List<Member> members,
             Function<String, Map<String, String>> settings,
             StateMachine state) {
-        Engines engines = Engines.onClassPath(settings);
         try (StoredGroup stored =
-                        StoredGroup.open(
-                                storages::openForTrial, context, ReservedGroups.SERVER_STATE);
-                ConsensusEngine engine =
-                        SwitchableEngine.create(
-                                new EngineContext(
-                                        context.cluster(),
-                                        ReservedGroups.SERVER_STATE,
-                                        0,
-                                        context.node(),
-                                        Membership.initial(members),
-                                        new NoTransport(),
-                                        stored.storage(),
-                                        state,
-                                        EngineLimits.DEFAULT,
-                                        Settings.of(
-                                                engines.needed(stored.firstEngine()),
-                                                settings.apply(stored.firstEngine())),
-                                        0),
-                                stored.firstEngine(),
-                                engines)) {
+                StoredGroup.open(storages::openForTrial, context, ReservedGroups.SERVER_STATE)) {
+            return run(stored, ReservedGroups.SERVER_STATE, context, members, settings, state);
+        }
+    }
+
+    /** As the other {@code run}, for any group of a storage that is open for a trial. */
+    public static Found run(
+            StoredGroup stored,
+            int group,
+            StorageContext context,
+            List<Member> members,
+            Function<String, Map<String, String>> settings,
+            StateMachine state) {
+        Engines engines = Engines.onClassPath(settings);
+        try (ConsensusEngine engine =
+                SwitchableEngine.create(
+                        new EngineContext(
+                                context.cluster(),
+                                group,
+                                0,
+                                context.node(),
+                                Membership.initial(members),
+                                new NoTransport(),
+                                stored.storage(),
+                                state,
+                                EngineLimits.DEFAULT,
+                                Settings.of(
+                                        engines.needed(stored.firstEngine()),
+                                        settings.apply(stored.firstEngine())),
+                                0),
+                        stored.firstEngine(),
+                        engines)) {
             engine.start();
             return new Found(
                     HistoryStore.idIn(stored.storage()), engine.status().membership().members());
