@@ -1,37 +1,38 @@
 package io.quorate.cli.cluster;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import io.quorate.admin.json.Json;
+import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.cli.cluster.DigestRounds.Verdict;
 import io.quorate.cli.command.CommandRunner;
-import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.v1.MemberDigest;
 import io.quorate.kv.v1.StatusReply;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 
 /** {@code quorate cluster digest}. */
 @Command(
         name = "digest",
         description = {
-            "Compares digests of the nodes' complete states.",
+            "Compares digests of the nodes' complete states, in every namespace unless --namespace names one.",
             "The nodes take them at the same position of the log, also while clients write. Exit code 1 if states differ, or could not be compared."
         },
         footer = {"  quorate cluster digest", "  quorate cluster digest --timeout 60 --json"})
 final class ClusterDigestCommand extends ClusterCommand {
-
-    private static final int ATTEMPTS_MAX = 5;
-
-    /** How long the growth of the log is measured. */
-    private static final long SAMPLE_MILLIS = 250;
 
     private static final String EQUAL = "equal";
     private static final String NOT_COMPARED = "not-compared";
@@ -45,21 +46,15 @@ final class ClusterDigestCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        NodeReplies nodes = ask(0);
+        DigestRounds rounds = new DigestRounds(endpoints(), UnaryOperator.identity(), Map.of());
+        NodeReplies nodes = rounds.first();
         Optional<StatusReply> compared =
                 nodes.replies().values().stream()
                         .filter(reply -> reply.getMemberDigestsCount() > 0)
                         .min(Comparator.comparingLong(reply -> count(reply, NOT_COMPARED)));
         return compared.isPresent()
                 ? reportOfApplication(compared.get(), nodes)
-                : compareServers(nodes);
-    }
-
-    /** One replica of an application compares all, so the others need not be asked. */
-    private NodeReplies ask(long position) {
-        try (StatusRound round = new StatusRound(endpoints().config(), true)) {
-            return round.withoutRelays().at(position).run();
-        }
+                : compareServers(rounds.after(nodes));
     }
 
     private static long count(StatusReply reply, String verdict) {
@@ -128,89 +123,52 @@ final class ClusterDigestCommand extends ClusterCommand {
     }
 
     private int compareServers(NodeReplies first) throws InterruptedException {
-        NodeReplies nodes = first;
-        for (int attempts = 1;
-                attempts < ATTEMPTS_MAX
-                        && verdict(nodes) == Verdict.OPEN
-                        && endpoints().isTimeLeft();
-                attempts++) {
-            NodeReplies later = ask(positions(nodes) > 1 ? positionAhead(attempts) : 0);
-            // Keep the earlier replies if fewer nodes answered this time, as when the timeout was
-            // nearly used up.
-            nodes = later.replies().size() < nodes.replies().size() ? nodes : later;
-        }
-        Verdict verdict = verdict(nodes);
-        if (nodes.replies().isEmpty()) {
+        if (first.replies().isEmpty()) {
             return CommandRunner.failed(
-                    nodes.whyNoReply(), spec.commandLine(), json(nodes, verdict));
+                    first.whyNoReply(), spec.commandLine(), json(first, Verdict.OPEN));
         }
-        if (json()) {
-            out().println(json(nodes, verdict));
-        } else {
-            print(nodes, verdict);
+        CheckScope scope = CheckScope.of(endpoints(), first.replies());
+        Map<String, NodeReplies> all = new LinkedHashMap<>(Map.of(NamespaceRouter.DEFAULT, first));
+        for (NamespaceStatus namespace : scope.namespaces()) {
+            all.put(
+                    namespace.getEntry().getName(),
+                    DigestRounds.compare(endpoints(), namespace, first));
         }
-        return verdict.exitCode();
+        Verdict worst =
+                all.values().stream()
+                        .map(DigestRounds::verdict)
+                        .reduce(
+                                scope.hasFailed() ? Verdict.OPEN : Verdict.EQUAL,
+                                BinaryOperator.maxBy(Comparator.<Verdict>naturalOrder()));
+        List<Json> results = new ArrayList<>();
+        all.forEach(
+                (name, nodes) ->
+                        results.add(json(nodes, DigestRounds.verdict(nodes)).put("name", name)));
+        report(scope.addTo(json(first, worst), results), () -> print(all, scope, worst));
+        return worst.exitCode();
     }
 
-    /** A position that the log will reach soon, further ahead in each attempt; 0 if it rests. */
-    private long positionAhead(int attempt) throws InterruptedException {
-        long before = decided();
-        Thread.sleep(SAMPLE_MILLIS);
-        long now = decided();
-        return now > before ? now + (attempt + 1) * (now - before) : 0;
-    }
-
-    private long decided() {
-        return NodeReplies.ask(endpoints().config(), false).replies().values().stream()
-                .mapToLong(StatusReply::getDecided)
-                .max()
-                .orElse(0);
-    }
-
-    /** What two digests must share to be comparable. */
-    private record Basis(long position, boolean isOfSnapshot) {
-        static Basis of(StatusReply reply) {
-            return new Basis(reply.getDigestPosition(), reply.getDigestOfSnapshot());
-        }
-    }
-
-    private static long positions(NodeReplies nodes) {
-        return nodes.replies().values().stream().map(Basis::of).distinct().count();
-    }
-
-    private enum Verdict {
-        EQUAL("all nodes have the same state"),
-        DIFFERENT("STATES DIFFER at the same position"),
-        OPEN("nodes were at different positions, or did not answer: try again");
-
-        private final String sentence;
-
-        Verdict(String sentence) {
-            this.sentence = sentence;
-        }
-
-        int exitCode() {
-            return this == EQUAL ? ExitCode.DONE : ExitCode.FAILED;
-        }
-    }
-
-    private static Verdict verdict(NodeReplies nodes) {
-        Map<Basis, String> byPosition = new HashMap<>();
-
-        for (StatusReply reply : nodes.replies().values()) {
-            String before = byPosition.put(Basis.of(reply), hex(reply.getDigest()));
-            if (before != null && !before.equals(hex(reply.getDigest()))) {
-                return Verdict.DIFFERENT;
-            }
-        }
-        return byPosition.size() == 1 && nodes.failures().isEmpty() ? Verdict.EQUAL : Verdict.OPEN;
+    private void print(Map<String, NodeReplies> all, CheckScope scope, Verdict worst) {
+        all.forEach(
+                (name, nodes) -> {
+                    if (all.size() > 1) {
+                        out().println("namespace " + name);
+                    }
+                    print(nodes);
+                });
+        scope.printLeftOut(out());
+        Set<String> names =
+                Maps.filterValues(all, nodes -> DigestRounds.verdict(nodes) == worst).keySet();
+        String where =
+                worst == Verdict.EQUAL ? names.size() + " namespaces" : String.join(", ", names);
+        out().println(worst.sentence + (all.size() > 1 ? " (in " + where + ")" : ""));
     }
 
     private static String hex(ByteString digest) {
         return HexFormat.of().formatHex(digest.toByteArray());
     }
 
-    private void print(NodeReplies nodes, Verdict verdict) {
+    private void print(NodeReplies nodes) {
         Table table = new Table("node", "endpoint", "position", "digest");
         for (Map.Entry<String, StatusReply> node : nodes.replies().entrySet()) {
             StatusReply reply = node.getValue();
@@ -222,7 +180,6 @@ final class ClusterDigestCommand extends ClusterCommand {
         }
         nodes.failures().forEach((endpoint, why) -> table.row("?", endpoint, "-", why));
         table.print(out());
-        out().println(verdict.sentence);
     }
 
     private String shown(String digits) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
+import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.TypedName;
@@ -17,7 +18,10 @@ import picocli.CommandLine.Command;
 /** {@code quorate cluster explain}. */
 @Command(
         name = "explain",
-        description = "Shows each node's explanation of why it does not lead, commit or apply.",
+        description = {
+            "Shows each node's explanation of why it does not lead, commit or apply.",
+            "Of further namespaces it shows the states and problems; --namespace explains one in full."
+        },
         footer = {"  quorate cluster explain", "  quorate cluster explain --json"})
 final class ClusterExplainCommand extends ClusterCommand {
 
@@ -28,8 +32,45 @@ final class ClusterExplainCommand extends ClusterCommand {
         if (nodes.replies().isEmpty()) {
             return CommandRunner.failed(nodes.whyNoReply(), spec.commandLine(), result);
         }
-        report(result, () -> print(lines(nodes)));
+        CheckScope scope = CheckScope.of(endpoints(), nodes.replies());
+        report(
+                scope.addTo(
+                        result,
+                        scope.namespaces().stream()
+                                .map(ClusterExplainCommand::namespaceJson)
+                                .toList()),
+                () -> {
+                    print(lines(nodes));
+                    scope.namespaces().forEach(this::printNamespace);
+                    scope.printLeftOut(out());
+                });
         return ExitCode.DONE;
+    }
+
+    private void printNamespace(NamespaceStatus namespace) {
+        out().println("namespace " + namespace.getEntry().getName() + ": " + namespace.getState());
+        problems(namespace).forEach(problem -> out().println("  " + TypedName.in(problem)));
+    }
+
+    private static Json namespaceJson(NamespaceStatus namespace) {
+        return new Json()
+                .put("name", namespace.getEntry().getName())
+                .put("state", namespace.getState())
+                .put("problems", problems(namespace));
+    }
+
+    private static List<String> problems(NamespaceStatus namespace) {
+        return namespace.getReplicasList().stream()
+                .filter(replica -> !replica.getUp() || !replica.getState().getProblem().isEmpty())
+                .map(
+                        replica ->
+                                "node "
+                                        + replica.getNode()
+                                        + ": "
+                                        + (replica.getUp()
+                                                ? replica.getState().getProblem()
+                                                : "it is down"))
+                .toList();
     }
 
     /**

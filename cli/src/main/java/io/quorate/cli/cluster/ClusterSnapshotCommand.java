@@ -1,17 +1,25 @@
 package io.quorate.cli.cluster;
 
+import com.google.common.collect.Maps;
 import io.quorate.admin.json.Json;
+import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,7 +30,7 @@ import picocli.CommandLine.Option;
         description = {
             "Makes nodes take snapshots of their state, so that older parts of their logs can"
                     + " be deleted.",
-            "Exit code 1 if one of them could not."
+            "It covers every namespace, unless --namespace names one. Exit code 1 if one of them could not."
         },
         footer = {"  quorate cluster snapshot", "  quorate cluster snapshot --node 2 --json"})
 final class ClusterSnapshotCommand extends ClusterCommand {
@@ -33,45 +41,130 @@ final class ClusterSnapshotCommand extends ClusterCommand {
     @Option(names = "--node", paramLabel = "N", description = "Only this node (default: all).")
     private @Nullable String node;
 
-    @Override
-    public Integer call() {
-        List<Json> rows = new ArrayList<>();
-        Table table = new Table("node", "snapshot at position", "");
-        boolean failed = false;
-        List<Member> members = chosen();
-        Function<Member, NodeRoute> routes = routes();
-        int left = members.size();
-        for (Member member : members) {
-            Json row = new Json().put("node", member.id().value());
-            NodeRoute route = routes.apply(member);
-            if (route.endpoint().isEmpty()) {
-                failed = true;
-                table.row(member.id(), "-", NO_ADDRESS);
-                rows.add(row.put("error", NO_ADDRESS));
-                left--;
-                continue;
-            }
-            try (KvAdmin admin = KvAdmin.create(route.in(endpoints().configForShare(left--)))) {
-                long position = admin.snapshotAt(route.endpoint());
-                table.row(member.id(), position, "");
-                rows.add(row.put("position", position));
-            } catch (RuntimeException e) {
-                failed = true;
-                String why = Failure.of(e).reason(endpoints().config(), route.endpoint());
-                table.row(member.id(), "-", why);
-                rows.add(row.put("error", why));
-            }
+    /**
+     * @param error empty if the node has taken a snapshot
+     */
+    private record Outcome(NodeId node, long position, String error) {
+        boolean hasFailed() {
+            return !error.isEmpty();
         }
-        report(new Json().put("snapshots", rows), () -> table.print(out()));
-        return failed ? ExitCode.FAILED : ExitCode.DONE;
+
+        Json json() {
+            Json row = new Json().put("node", node.value());
+            return hasFailed() ? row.put("error", error) : row.put("position", position);
+        }
     }
 
-    /** The route to each member, as the first endpoint that answers describes it. */
-    private Function<Member, NodeRoute> routes() {
-        Answer first = firstAnswer().orElseThrow(Failure::nobodyAnswers);
-        return member ->
-                NodeRoute.to(first.endpoint())
-                        .toMember(first.status(), member.id(), member.clientAddress());
+    @Override
+    public Integer call() {
+        List<Member> members = chosen();
+        Answer answer = firstAnswer().orElseThrow(Failure::nobodyAnswers);
+        List<Outcome> first = snapshots(members, answer, answer.status().getNamespaceName());
+        CheckScope scope = CheckScope.of(endpoints(), Map.of(answer.endpoint(), answer.status()));
+        Map<String, List<Outcome>> all =
+                new LinkedHashMap<>(Map.of(NamespaceRouter.DEFAULT, first));
+        scope.namespaces()
+                .forEach(
+                        each ->
+                                all.put(
+                                        each.getEntry().getName(),
+                                        ofFurther(each, members, answer)));
+        List<Json> results = new ArrayList<>();
+        all.forEach((name, outcomes) -> results.add(json(outcomes).put("name", name)));
+        report(scope.addTo(json(first), results), () -> print(all, scope));
+        return scope.hasFailed()
+                        || all.values().stream().flatMap(List::stream).anyMatch(Outcome::hasFailed)
+                ? ExitCode.FAILED
+                : ExitCode.DONE;
+    }
+
+    /** Each namespace gets the whole timeout, so it does not wait for nodes that are down. */
+    private List<Outcome> ofFurther(
+            NamespaceStatus namespace, List<Member> members, Answer answer) {
+        List<Member> asked = new ArrayList<>();
+        List<Outcome> outcomes = new ArrayList<>();
+        for (Member member : members) {
+            namespace.getReplicasList().stream()
+                    .filter(
+                            replica ->
+                                    replica.getNode() == member.id().value()
+                                            && replica.getCourse() == ReplicaStatus.Course.STAYING)
+                    .forEach(
+                            replica -> {
+                                if (replica.getUp()) {
+                                    asked.add(member);
+                                } else {
+                                    outcomes.add(new Outcome(member.id(), 0, "it is down"));
+                                }
+                            });
+        }
+        endpoints().restartTimeout();
+        outcomes.addAll(snapshots(asked, answer, namespace.getEntry().getName()));
+        return outcomes;
+    }
+
+    /**
+     * @param answer describes the routes to the members
+     * @param namespace empty unless it is a further one
+     */
+    private List<Outcome> snapshots(List<Member> members, Answer answer, String namespace) {
+        List<Outcome> outcomes = new ArrayList<>();
+        for (Member member : members) {
+            NodeRoute route =
+                    NodeRoute.to(answer.endpoint())
+                            .toMember(answer.status(), member.id(), member.clientAddress());
+            outcomes.add(
+                    route.endpoint().isEmpty()
+                            ? new Outcome(member.id(), 0, NO_ADDRESS)
+                            : snapshot(
+                                    member.id(),
+                                    route,
+                                    namespace,
+                                    members.size() - outcomes.size()));
+        }
+        return outcomes;
+    }
+
+    private Outcome snapshot(NodeId id, NodeRoute route, String namespace, int callsLeft) {
+        KvClientConfig share = endpoints().configForShare(callsLeft);
+        KvClientConfig config = namespace.isEmpty() ? share : share.inNamespace(namespace);
+        try (KvAdmin admin = KvAdmin.create(route.in(config))) {
+            return namespace.isEmpty() || answersItself(id, route.in(config))
+                    ? new Outcome(id, admin.snapshotAt(route.endpoint()), "")
+                    : new Outcome(id, 0, NodeReplies.NO_REPLICA);
+        } catch (RuntimeException e) {
+            return new Outcome(id, 0, Failure.of(e).reason(endpoints().config(), route.endpoint()));
+        }
+    }
+
+    /** A node whose replica does not run would relay the call. */
+    private static boolean answersItself(NodeId id, KvClientConfig config) {
+        try (KvClient client = Endpoints.create(config)) {
+            return client.status(false).join().getNode() == id.value();
+        }
+    }
+
+    private static Json json(List<Outcome> outcomes) {
+        return new Json().put("snapshots", outcomes.stream().map(Outcome::json).toList());
+    }
+
+    private void print(Map<String, List<Outcome>> all, CheckScope scope) {
+        Maps.filterValues(all, outcomes -> !outcomes.isEmpty())
+                .forEach(
+                        (name, outcomes) -> {
+                            if (all.size() > 1) {
+                                out().println("namespace " + name);
+                            }
+                            Table table = new Table("node", "snapshot at position", "");
+                            outcomes.forEach(
+                                    each ->
+                                            table.row(
+                                                    each.node(),
+                                                    each.hasFailed() ? "-" : each.position(),
+                                                    each.error()));
+                            table.print(out());
+                        });
+        scope.printLeftOut(out());
     }
 
     private List<Member> chosen() {

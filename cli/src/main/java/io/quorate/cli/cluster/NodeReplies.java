@@ -36,6 +36,9 @@ public record NodeReplies(
         TreeMap<String, String> failures,
         List<KvClientException> refusals) {
 
+    /** The failure of a node that has relayed a call which was meant for itself. */
+    static final String NO_REPLICA = "its replica does not run; see 'quorate namespace describe'";
+
     NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, String> failures) {
         this(replies, failures, new ArrayList<>());
     }

@@ -69,6 +69,17 @@ final class StatusRound implements AutoCloseable {
         return this;
     }
 
+    /** Does not wait again for members that have just failed, given with their reasons. */
+    StatusRound without(Map<String, String> failures) {
+        failures.forEach(
+                (endpoint, why) ->
+                        outcomes.put(
+                                endpoint,
+                                CompletableFuture.completedFuture(
+                                        nodes -> nodes.failures().put(endpoint, why))));
+        return this;
+    }
+
     NodeReplies run() {
         long begin = System.nanoTime();
         Set<String> next = new TreeSet<>(config.endpoints());

@@ -109,6 +109,11 @@ public final class Endpoints {
                 .filter(name -> !name.equals(NamespaceRouter.DEFAULT));
     }
 
+    /** Whether the command was given one namespace, also {@code default}, or one group. */
+    public boolean isNarrowed() {
+        return effective().options.namespace(System.getenv()).isPresent() || group().isPresent();
+    }
+
     /** Refuses a command that would ignore the namespace, and act on all of them. */
     void requireUseOfNamespace(CommandSpec invoked) {
         OptionSpec option = invoked.findOption(ConnectionOptions.NAMESPACE);

@@ -10,7 +10,8 @@ import picocli.CommandLine.Command;
 /** {@code quorate kv stats}. */
 @Command(
         name = "stats",
-        description = "Shows the size of the node's data, and its transactions since it started.",
+        description =
+                "Shows the size of one namespace at the node, and its transactions since the start.",
         footer = "  quorate kv stats --json")
 final class StatsCommand extends KvCommand {
 
