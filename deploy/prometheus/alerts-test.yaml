@@ -143,3 +143,51 @@ tests:
             exp_annotations:
               summary: "the backups of c have had no snapshot for 2h 20m 0s"
               runbook: docs/RUNBOOKS.md#quoratebackupsnapshotold
+
+  - name: one of two namespaces is damaged, slow and failing
+    interval: 1m
+    input_series:
+      - series: quorate_node_info{job="quorate", instance="db1:9400", cluster="c"}
+        values: 1x15
+      - series: quorate_namespace_damages_total{job="quorate", instance="db1:9400", name="shop"}
+        values: 1x15
+      - series: quorate_namespace_damages_total{job="quorate", instance="db1:9400", name="jobs"}
+        values: 0x15
+      - series: quorate_namespace_requests_total{job="quorate", instance="db1:9400", name="shop", outcome="ok"}
+        values: 0+100x15
+      - series: quorate_namespace_requests_total{job="quorate", instance="db1:9400", name="jobs", outcome="ok"}
+        values: 0+100x15
+      - series: quorate_namespace_requests_total{job="quorate", instance="db1:9400", name="shop", outcome="refused"}
+        values: 0+10x15
+      - series: quorate_namespace_requests_total{job="quorate", instance="db1:9400", name="jobs", outcome="refused"}
+        values: 0+1x15
+      - series: quorate_namespace_write_seconds_count{job="quorate", instance="db1:9400", name="shop"}
+        values: 0+100x15
+      - series: quorate_namespace_write_seconds_count{job="quorate", instance="db1:9400", name="jobs"}
+        values: 0+100x15
+      - series: quorate_namespace_write_seconds_bucket{job="quorate", instance="db1:9400", name="shop", le="0.5"}
+        values: 0+98x15
+      - series: quorate_namespace_write_seconds_bucket{job="quorate", instance="db1:9400", name="jobs", le="0.5"}
+        values: 0+100x15
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: QuorateNamespaceDamaged
+        exp_alerts:
+          - exp_labels: { severity: warning, job: quorate, instance: "db1:9400", name: shop }
+            exp_annotations:
+              summary: "db1:9400 has found its replica of shop damaged or diverged since its start"
+              runbook: docs/RUNBOOKS.md#quoratenamespacedamaged
+      - eval_time: 10m
+        alertname: QuorateWritesSlow
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, name: shop }
+            exp_annotations:
+              summary: "one write in a hundred to c (namespace shop) takes longer than half a second"
+              runbook: docs/RUNBOOKS.md#quoratewritesslow
+      - eval_time: 10m
+        alertname: QuorateCallsFail
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, name: shop }
+            exp_annotations:
+              summary: "more than one call in twenty to c (namespace shop) is refused, fails, or has no known outcome"
+              runbook: docs/RUNBOOKS.md#quoratecallsfail

@@ -103,12 +103,18 @@ groups:
           histogram_quantile(0.99, sum by (cluster, le) (
             rate(quorate_kv_calls_seconds_bucket{call="write",outcome="ok"}[5m])
               * on (job, instance) group_left (cluster) quorate_node_info
-          )) > 0.5
+          )) > 0.5 or sum by (cluster, name) (
+            rate(quorate_namespace_write_seconds_bucket{le="0.5"}[5m])
+              * on (job, instance) group_left (cluster) quorate_node_info
+          ) < 0.99 * sum by (cluster, name) (
+            rate(quorate_namespace_write_seconds_count[5m])
+              * on (job, instance) group_left (cluster) quorate_node_info
+          )
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "one write in a hundred to {{ $labels.cluster }} takes longer than half a second"
+          summary: "one write in a hundred to {{ $labels.cluster }}{{ with $labels.name }} (namespace {{ . }}){{ end }} takes longer than half a second"
           runbook: docs/RUNBOOKS.md#quoratewritesslow
       - alert: QuorateCallsFail
         expr: |
@@ -118,12 +124,18 @@ groups:
           ) > 0.05 * sum by (cluster) (
             rate(quorate_kv_calls_seconds_count{outcome!="redirected"}[5m])
               * on (job, instance) group_left (cluster) quorate_node_info
+          ) or sum by (cluster, name) (
+            rate(quorate_namespace_requests_total{outcome=~"refused|unknown|failed"}[5m])
+              * on (job, instance) group_left (cluster) quorate_node_info
+          ) > 0.05 * sum by (cluster, name) (
+            rate(quorate_namespace_requests_total{outcome!="redirected"}[5m])
+              * on (job, instance) group_left (cluster) quorate_node_info
           )
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "more than one call in twenty to {{ $labels.cluster }} is refused, fails, or has no known outcome"
+          summary: "more than one call in twenty to {{ $labels.cluster }}{{ with $labels.name }} (namespace {{ . }}){{ end }} is refused, fails, or has no known outcome"
           runbook: docs/RUNBOOKS.md#quoratecallsfail
       - alert: QuorateLinkDown
         expr: quorate_link_connected == 0
@@ -260,6 +272,13 @@ groups:
         annotations:
           summary: "the namespace {{ $labels.name }} of {{ $labels.cluster }} has used most of its quota"
           runbook: docs/RUNBOOKS.md#quoratenamespacenearquota
+      - alert: QuorateNamespaceDamaged
+        expr: quorate_namespace_damages_total > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has found its replica of {{ $labels.name }} damaged or diverged since its start"
+          runbook: docs/RUNBOOKS.md#quoratenamespacedamaged
       - alert: QuorateNeedsAttention
         expr: quorate_concerns{kind!~"certificate-expiry|snapshot-room|member-behind|cluster-time|backup"} > 0
         for: 1m

@@ -1,6 +1,8 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.json.Json;
 import io.quorate.admin.json.TopJson;
+import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
@@ -12,6 +14,7 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.TopReply;
 import io.quorate.kv.v1.TopRequest;
+import io.quorate.server.placement.NamespaceLoad;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
@@ -23,6 +26,7 @@ import picocli.CommandLine.Option;
         name = "top",
         description = {
             "Shows who does what in a cluster: the busiest commands, clients and keys of the last minute, slow requests, and the largest keys.",
+            "It lists the busiest namespaces, and has the details of default, or of the one that --namespace names.",
             "In a terminal it refreshes every 2 s, until Ctrl-C. Keys and clients need the role read."
         },
         footer = {
@@ -56,9 +60,16 @@ public final class TopCommand extends JsonCommand {
             endpoints.requireSameCluster(client);
             TopReply first = ask(client);
             if (json()) {
-                out().println(TopJson.of(first));
+                CheckScope scope = scope();
+                out().println(
+                                scope.addTo(
+                                        TopJson.of(first),
+                                        scope.namespaces().stream()
+                                                .sorted(NamespaceLoad.ORDER)
+                                                .map(TopCommand::json)
+                                                .toList()));
             } else if (once || !Terminal.isTerminal(out())) {
-                print(first);
+                print(first, scope());
             } else {
                 return EndedByShutdown.run(() -> refresh(client, first));
             }
@@ -83,16 +94,29 @@ public final class TopCommand extends JsonCommand {
     }
 
     private void show(TopReply top) {
+        CheckScope scope = scope();
         out().print(StatusCommand.CLEAR_SCREEN);
-        print(top);
+        print(top, scope);
     }
 
-    private void print(TopReply top) {
+    private CheckScope scope() {
+        return CheckScope.of(endpoints, endpoints.target().endpoints());
+    }
+
+    private static Json json(NamespaceStatus namespace) {
+        return new Json()
+                .put("name", namespace.getEntry().getName())
+                .put("state", namespace.getState())
+                .put("recentRequests", NamespaceLoad.recentRequests(namespace).orElse(null))
+                .put("bytes", namespace.getBytes());
+    }
+
+    private void print(TopReply top, CheckScope scope) {
         int keyLengthMax =
                 Terminal.isTerminal(out())
                         ? Math.max(24, Terminal.columns() / 2)
                         : Integer.MAX_VALUE;
-        new TopText(top, rows, keyLengthMax).print(out());
+        new TopText(top, scope, rows, keyLengthMax).print(out());
     }
 
     private static TopReply ask(KvClient client) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.TopJson;
+import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Table;
 import io.quorate.kv.v1.TopKeySize;
@@ -9,6 +10,7 @@ import io.quorate.kv.v1.TopReply;
 import io.quorate.kv.v1.TopSlowRequest;
 import io.quorate.kv.v1.TopStoredKeys;
 import io.quorate.kv.v1.TopSubject;
+import io.quorate.server.placement.NamespaceLoad;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Comparator;
@@ -24,11 +26,12 @@ import java.util.stream.Collectors;
  * @param rows the most rows of each
  * @param keyLengthMax a longer key loses its middle
  */
-record TopText(TopReply top, int rows, int keyLengthMax) {
+record TopText(TopReply top, CheckScope scope, int rows, int keyLengthMax) {
 
     private static final String NONE = "-";
 
     void print(PrintWriter out) {
+        printNamespaces(out);
         out.println(headline());
         if (top.getMissingNodesCount() > 0) {
             out.println("without " + nodes(top.getMissingNodesList()) + ": no answer");
@@ -42,6 +45,29 @@ record TopText(TopReply top, int rows, int keyLengthMax) {
         printStored(out);
         printSlow(out, "slow request", top.getSlowList(), TopSlowRequest::getMicros);
         printSlow(out, "held up all writes", top.getCulpritsList(), TopSlowRequest::getHeldMicros);
+        scope.printLeftOut(out);
+    }
+
+    private void printNamespaces(PrintWriter out) {
+        List<NamespaceStatus> all =
+                scope.namespaces().stream().sorted(NamespaceLoad.ORDER).toList();
+        if (all.isEmpty()) {
+            return;
+        }
+        Table table = new Table("namespace", "state", "requests in the last minute", "size");
+        for (NamespaceStatus each : first(all)) {
+            table.row(
+                    each.getEntry().getName(),
+                    each.getState(),
+                    NamespaceLoad.recentRequests(each).map(String::valueOf).orElse(NONE),
+                    Amount.ofBytes(each.getBytes()));
+        }
+        table.print(out);
+        if (all.size() > rows) {
+            out.println("and " + (all.size() - rows) + " more");
+        }
+        out.println();
+        out.println("the rest is about default; --namespace NAME shows another");
     }
 
     private String headline() {

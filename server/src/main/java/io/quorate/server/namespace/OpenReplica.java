@@ -3,6 +3,7 @@ package io.quorate.server.namespace;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.EngineStatus;
+import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.node.NestedNode;
@@ -10,7 +11,28 @@ import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.replica.KvReplica;
 
 /** A running replica of a further namespace, as its node sees it. */
-record OpenReplica(Namespace namespace, KvReplica replica, NestedNode.Hosted hosted, Quota quota) {
+record OpenReplica(
+        Namespace namespace,
+        KvReplica replica,
+        NestedNode.Hosted hosted,
+        Quota quota,
+        RecentCount requests) {
+    OpenReplica(Namespace namespace, KvReplica replica, NestedNode.Hosted hosted, Quota quota) {
+        this(
+                namespace,
+                replica,
+                hosted,
+                quota,
+                new RecentCount(
+                        () ->
+                                replica.meters()
+                                        .times(
+                                                (kind, outcome) ->
+                                                        outcome != RequestOutcome.REDIRECTED)
+                                        .count(),
+                        replica.home().threads().scheduler()::nanoTime));
+    }
+
     EngineStatus status() {
         return replica.engine().status();
     }
@@ -19,6 +41,7 @@ record OpenReplica(Namespace namespace, KvReplica replica, NestedNode.Hosted hos
         EngineStatus status = status();
         return ReplicaState.newBuilder()
                 .setBytes(quota.bytes())
+                .setRecentRequests(requests.get())
                 .setApplied(status.applied())
                 .setLeading(status.leading())
                 .setVotes(status.membership().voters().contains(status.node()))

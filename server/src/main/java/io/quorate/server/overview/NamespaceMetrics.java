@@ -2,11 +2,13 @@ package io.quorate.server.overview;
 
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.kv.protocol.meter.MetricsText;
+import io.quorate.kv.protocol.meter.RequestKind;
 import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.server.meter.Meters;
 import io.quorate.server.replica.OpenNamespaces;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -15,11 +17,16 @@ import java.util.function.ToDoubleFunction;
  */
 record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open) {
 
+    private static final List<Long> WRITE_BOUNDS_NANOS =
+            List.of(TimeUnit.MILLISECONDS.toNanos(25), TimeUnit.MILLISECONDS.toNanos(500));
+
     String text() {
         MetricsText text = new MetricsText();
         if (!all.isEmpty()) {
             addCatalog(text);
             addReplicas(text);
+            addWrites(text);
+            addDamages(text);
         }
         return text.toString();
     }
@@ -78,6 +85,38 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
                 "counter",
                 "The requests that this node's replica has served, by outcome.");
         open.all().forEach((name, replica) -> addRequests(text, name, replica.meters()));
+    }
+
+    private void addWrites(MetricsText text) {
+        text.family(
+                "quorate_namespace_write_seconds",
+                "histogram",
+                "The writes that have succeeded at this node's replica.");
+        open.all()
+                .forEach(
+                        (name, replica) ->
+                                text.histogram(
+                                        Map.of("name", name),
+                                        replica.meters()
+                                                .times(
+                                                        (kind, outcome) ->
+                                                                kind == RequestKind.WRITE
+                                                                        && outcome
+                                                                                == RequestOutcome
+                                                                                        .OK),
+                                        WRITE_BOUNDS_NANOS));
+    }
+
+    private void addDamages(MetricsText text) {
+        text.family(
+                "quorate_namespace_damages_total",
+                "counter",
+                "How often this node has found its replica damaged or diverged.");
+        all.forEach(
+                each ->
+                        text.value(
+                                Map.of("name", each.getEntry().getName()),
+                                open.damages(each.getEntry().getGroup())));
     }
 
     private static void addRequests(MetricsText text, String name, Meters meters) {

@@ -11,6 +11,7 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.access.Gate;
 import io.quorate.server.observe.NodeView;
+import io.quorate.server.placement.NamespaceLoad;
 import io.quorate.server.placement.Overviews;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.OpenNamespaces;
@@ -77,6 +78,7 @@ final class NamespacePages {
                 .put("engine", namespace.getEngine())
                 .put("nodes", namespace.getEntry().getNodesList())
                 .put("leader", namespace.getLeader() == 0 ? null : namespace.getLeader())
+                .put("recentRequests", NamespaceLoad.recentRequests(namespace).orElse(null))
                 .put("bytes", namespace.getBytes())
                 .put("quotaBytes", namespace.getEntry().getQuotaBytes());
     }
