@@ -59,6 +59,7 @@ public final class TrialState implements StateMachine {
                                     directory, KvLimits.DEFAULT, false, Settings.defaults(stores)));
             if (found.isPresent()) {
                 try (KvStore store = found.get()) {
+                    store.verify();
                     return new VersionedStore(store).appliedPosition();
                 }
             }
