@@ -8,7 +8,6 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.StorageReport;
 import io.quorate.runtime.node.StoppedNode;
 import io.quorate.runtime.storage.SharedStorage;
-import io.quorate.runtime.storage.WalFolder;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.namespace.NamespaceTrial;
 import io.quorate.server.node.NodeTrial;
@@ -52,7 +51,7 @@ record LogCheck(Path directory, int records, boolean isTrial) {
         }
         try {
             if (listing.report().engine().equals(SharedStorage.OWNER)) {
-                try (StoppedNode node = StoppedNode.open(WalFolder.contextOf(log))) {
+                try (StoppedNode node = StoppedNode.in(log).orElseThrow()) {
                     node.groups().forEach(node::requireNoGaps);
                 }
             } else if (isTrial) {

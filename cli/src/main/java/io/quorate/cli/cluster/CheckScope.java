@@ -28,6 +28,11 @@ import java.util.Set;
  */
 record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut, boolean hasFailed) {
     static final CheckScope NONE = new CheckScope(List.of(), List.of(), false);
+    static final CheckScope DENIED =
+            new CheckScope(
+                    List.of(),
+                    List.of("any other namespaces, since this caller may not list them"),
+                    false);
 
     private static final Set<String> DENIALS =
             Set.of(
@@ -59,15 +64,14 @@ record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut, boolea
         try (KvAdmin admin = KvAdmin.create(at(endpoints.config(), servers))) {
             return of(FurtherNamespaces.overview(admin).getNamespacesList());
         } catch (KvClientException e) {
-            boolean isDenied = DENIALS.contains(e.code());
-            return new CheckScope(
-                    List.of(),
-                    List.of(
-                            "any other namespaces, since "
-                                    + (isDenied
-                                            ? "only an operator who may administer the cluster can list them"
-                                            : "they cannot be listed: " + e.getMessage())),
-                    !isDenied);
+            return DENIALS.contains(e.code())
+                    ? DENIED
+                    : new CheckScope(
+                            List.of(),
+                            List.of(
+                                    "any other namespaces, since they cannot be listed: "
+                                            + e.getMessage()),
+                            true);
         }
     }
 

@@ -17,6 +17,7 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,7 @@ final class ClusterSnapshotCommand extends ClusterCommand {
         }
         endpoints().restartTimeout();
         outcomes.addAll(snapshots(asked, answer, namespace.getEntry().getName()));
+        outcomes.sort(Comparator.comparing(Outcome::node));
         return outcomes;
     }
 

@@ -51,6 +51,8 @@ public final class TopCommand extends JsonCommand {
             description = "The length of each table, up to 20; by default 5.")
     private int rows = 5;
 
+    private CheckScope lastScope = CheckScope.NONE;
+
     @Override
     public Integer call() throws IOException {
         if (rows < 1 || rows > ROWS_MAX) {
@@ -99,8 +101,12 @@ public final class TopCommand extends JsonCommand {
         print(top, scope);
     }
 
+    /** Does not repeat a refused call, which would fill the audit log. */
     private CheckScope scope() {
-        return CheckScope.of(endpoints, endpoints.target().endpoints());
+        if (!lastScope.equals(CheckScope.DENIED)) {
+            lastScope = CheckScope.of(endpoints, endpoints.target().endpoints());
+        }
+        return lastScope;
     }
 
     private static Json json(NamespaceStatus namespace) {

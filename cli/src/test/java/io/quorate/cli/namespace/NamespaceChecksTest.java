@@ -13,6 +13,7 @@ import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.replica.OpenNamespaces;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -127,8 +128,17 @@ class NamespaceChecksTest {
             assertThat(failed(run(command + " --namespace shop")))
                     .contains("its replica does not run");
         }
+        assertThat(namespaces.part(1, OpenNamespaces.class).damages(1)).isPositive();
+        assertThat(namespaces.part(1, OpenNamespaces.class).damages(2)).isZero();
         assertThat(run("kv health").out()).doesNotStartWith("healthy");
         assertThat(run("status").out()).contains("does not run its replica");
+    }
+
+    @Test
+    void aCallerWhoMayNotListTheNamespacesIsTold() throws IOException {
+        nodes = TestNodes.replicated(directory, 1, "consensus.engine=raft");
+        assertThat(done(run("cluster digest"))).contains("left out: any other namespaces");
+        assertThat(run("top --json").json()).containsKey("leftOut");
     }
 
     @Test

@@ -9,10 +9,12 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalFolder;
 import io.quorate.runtime.storage.WalStorageProvider;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Internal: the storage of a stopped node with many groups. No file changes. */
@@ -27,18 +29,23 @@ public final class StoppedNode implements AutoCloseable {
             };
 
     private final Storage storage;
-    private final Path folder;
+    private final StorageContext context;
     private final CatalogContents catalog = new CatalogContents();
 
-    private StoppedNode(Storage storage, Path folder) {
+    private StoppedNode(Storage storage, StorageContext context) {
         this.storage = storage;
-        this.folder = folder;
+        this.context = context;
     }
 
-    public static StoppedNode open(StorageContext context) {
-        StoppedNode node =
-                new StoppedNode(
-                        new WalStorageProvider().openForTrial(context), context.directory());
+    /** Empty if the folder has no storage. */
+    public static Optional<StoppedNode> in(Path folder) throws IOException {
+        return WalFolder.hasStorage(folder)
+                ? Optional.of(open(WalFolder.contextOf(folder)))
+                : Optional.empty();
+    }
+
+    static StoppedNode open(StorageContext context) {
+        StoppedNode node = new StoppedNode(new WalStorageProvider().openForTrial(context), context);
         try (ReplicaLog log = node.storage.openLog(SharedStorage.CATALOG, NO_WRITES)) {
             log.replay((lsn, record) -> node.catalog.apply(record));
         } catch (RuntimeException e) {
@@ -46,6 +53,10 @@ public final class StoppedNode implements AutoCloseable {
             throw e;
         }
         return node;
+    }
+
+    public StorageContext context() {
+        return context;
     }
 
     public NestedNode.LogMark mark() {
@@ -75,7 +86,7 @@ public final class StoppedNode implements AutoCloseable {
     public void requireNoGaps(int group) {
         if (catalog.logWithGaps(group).isPresent()) {
             throw new ConsensusError.Corrupt(
-                            folder.toString(),
+                            context.directory().toString(),
                             0,
                             "group "
                                     + group
@@ -90,7 +101,7 @@ public final class StoppedNode implements AutoCloseable {
     }
 
     StoppedReplica replica(int group, Runnable onClose) {
-        return new StoppedReplica(storage, entry(group), catalog, folder, onClose);
+        return new StoppedReplica(storage, entry(group), catalog, context.directory(), onClose);
     }
 
     private StoredReplica entry(int group) {

@@ -80,7 +80,8 @@ final class HostedReplicas implements LocalReplicas {
         this.open = open;
         this.log = ReplicaHome.Log.of(new StoredGroup(node.storage(), config.engine(), Map.of()));
         this.tasks = new ReplicaTasks(opener.scheduler()::blocking);
-        this.failures = new ReplicaFailures(node, config, opener.scheduler()::nanoTime);
+        this.failures =
+                new ReplicaFailures(node, config, opener.scheduler()::nanoTime, open::countDamage);
         this.uploads = new UploadedBackups(node, config);
         kept.addAll(ReplicaFolder.groups(config, ReplicaFolder.KEPT_SUFFIX));
         for (int group : ReplicaFolder.groups(config)) {

@@ -5,7 +5,6 @@ import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.node.StoppedNode;
-import io.quorate.runtime.storage.WalFolder;
 import io.quorate.server.catalog.SavedCatalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.trial.EngineTrial;
@@ -35,11 +34,11 @@ public final class NamespaceTrial implements AutoCloseable {
     private final NamespaceCatalog catalog;
     private final StoppedNode log;
 
-    private NamespaceTrial(Path parent, StorageContext context, NamespaceCatalog catalog) {
+    private NamespaceTrial(Path parent, StoppedNode log, NamespaceCatalog catalog) {
         this.parent = parent;
-        this.context = context;
+        this.context = log.context();
         this.catalog = catalog;
-        this.log = StoppedNode.open(context);
+        this.log = log;
     }
 
     /**
@@ -51,15 +50,16 @@ public final class NamespaceTrial implements AutoCloseable {
         Path parent = nodeFolder.resolve(NodeConfig.NAMESPACES_FOLDER);
         Path log = parent.resolve(ReplicaFolder.LOG);
         LogIdentity identity = new LogIdentity(nodeFolder);
-        if (!WalFolder.hasStorage(log)) {
+        NestedNode.LogCheck check = identity.check(OptionalLong.empty());
+        Optional<StoppedNode> found = StoppedNode.in(log);
+        if (found.isEmpty()) {
             if (identity.isInUse(!ReplicaFolder.groupsIn(parent, "").isEmpty())) {
                 throw lost(log, "is missing");
             }
             return Optional.empty();
         }
-        NestedNode.LogCheck check = identity.check(OptionalLong.empty());
-        NamespaceTrial trial =
-                new NamespaceTrial(parent, WalFolder.contextOf(log), SavedCatalog.in(nodeFolder));
+
+        NamespaceTrial trial = new NamespaceTrial(parent, found.get(), SavedCatalog.in(nodeFolder));
         try {
             check.accept(trial.log.mark());
         } catch (LogIdentity.LostException e) {

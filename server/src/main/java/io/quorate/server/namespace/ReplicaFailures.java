@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,15 +62,21 @@ final class ReplicaFailures {
     private final NestedNode node;
     private final NodeConfig config;
     private final LongSupplier nanoTime;
+    private final IntConsumer onDamage;
     private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
 
     /** Outlasts a replica, since the one that takes its place may fail in the same way. */
     private final Map<Integer, Series> series = new ConcurrentHashMap<>();
 
-    ReplicaFailures(NestedNode node, NodeConfig config, LongSupplier nanoTime) {
+    /**
+     * @param onDamage receives the group of each replica that is damaged or diverged
+     */
+    ReplicaFailures(
+            NestedNode node, NodeConfig config, LongSupplier nanoTime, IntConsumer onDamage) {
         this.node = node;
         this.config = config;
         this.nanoTime = nanoTime;
+        this.onDamage = onDamage;
     }
 
     /** Records the failure of a replica that is closed, and begins its repair. Blocks. */
@@ -83,6 +90,9 @@ final class ReplicaFailures {
                         now - earlier.lastNanos() > FORGOTTEN_NANOS
                                 ? first
                                 : new Series(earlier.count() + 1, now));
+        if (why instanceof ConsensusError.Corrupt || why instanceof ConsensusError.Diverged) {
+            onDamage.accept(group);
+        }
         Failure failure = repair(namespace, why);
         Failure earlier = failures.put(group, failure);
         if (earlier == null || !earlier.problem().equals(failure.problem())) {

@@ -8,7 +8,7 @@
  *       EngineCheck}, {@code DeletionCall}, {@code Deletion}.
  *   <li>Where replicas go: {@link MovePlans}, {@code Sites}, {@code OwnRoom}, {@code ReplicaHeap}.
  *   <li>What runs: {@link Overviews}. {@link RunningQuorum} says whether a namespace can do without
- *       a node.
+ *       a node, and {@link NamespaceLoad} how busy it is.
  *   <li>Restores: {@link BackupUploads}.
  * </ul>
  */

@@ -227,6 +227,7 @@ class NodeTrialTest {
                                                     Settings.defaults(engines),
                                                     0))) {
                         assertThat(HistoryStore.idIn(storage)).isPresent();
+                        store.verify();
                         running.start();
                     }
                 });
