@@ -188,8 +188,10 @@ public final class Catalog implements NodeService, NodeInfoPart {
             if (store.isFromBackup(record.revision())) {
                 // The next change stores it.
                 catalog.clearLogs().clearReplaced();
+                // An entry that is not ready may yet serve here.
                 catalog.setRestoredGroups(
                         catalog.getNamespacesList().stream()
+                                .takeWhile(Namespace::getReady)
                                 .mapToInt(Namespace::getGroup)
                                 .max()
                                 .orElse(0));
