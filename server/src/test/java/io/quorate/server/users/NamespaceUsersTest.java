@@ -116,8 +116,7 @@ class NamespaceUsersTest {
                 nodes.node(node).kill();
                 nodes.stop(node);
             }
-            nodes.start(1);
-
+            nodes.start(1, "cluster.serve_alone=true");
             AccessControl shop = namespaces.replica(1, "shop").gate().access();
             assertThat(shop.identify(CALLER).isKnown()).isFalse();
         }
