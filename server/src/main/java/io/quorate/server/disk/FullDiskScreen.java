@@ -9,6 +9,8 @@ import io.quorate.kv.state.SpaceForecast;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.WriteScreen;
 import io.quorate.server.peer.Features;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -26,7 +28,7 @@ final class FullDiskScreen implements WriteScreen {
 
     static final long ALLOWANCE_BYTES = 8 << 20;
 
-    /** How much the commands that are let through may add to the state, beyond what they free. */
+    /** How much the calls of one program may add to the state, beyond what they free. */
     static final long GROWTH_BYTES_MAX = 16 << 20;
 
     /** What a command takes in the log beside its own bytes, if it has a sector to itself. */
@@ -42,9 +44,11 @@ final class FullDiskScreen implements WriteScreen {
     /** Runs one trial at a time, so that commands keep their order. */
     private final Executor trials;
 
+    /** By program, since etcd's compaction frees nothing that a script of Redis has added. */
+    private final Map<String, Long> grownBytes = new HashMap<>();
+
     private volatile DiskFullPolicy.Refusal refusal = new DiskFullPolicy.Refusal("", false);
     private long allowance = ALLOWANCE_BYTES;
-    private long grownBytes;
     private long sessionNanos;
 
     /**
@@ -73,7 +77,7 @@ final class FullDiskScreen implements WriteScreen {
 
     /** Call it while the disks have space. */
     synchronized void forgetGrowth() {
-        grownBytes = 0;
+        grownBytes.clear();
     }
 
     @Override
@@ -95,26 +99,27 @@ final class FullDiskScreen implements WriteScreen {
                         trials);
     }
 
-    private static boolean calls(String program, KvCommand command) {
+    /** Empty if the command calls none. */
+    private static String programOf(KvCommand command) {
         return command.action() instanceof KvCommand.Run run
-                && LimitedCall.callIn(run)
-                        .filter(call -> call.program().name().equals(program))
-                        .isPresent();
+                ? LimitedCall.callIn(run).map(call -> call.program().name()).orElse("")
+                : "";
     }
 
     private void admit(KvCommand command, int bytes, DiskFullPolicy.Refusal now) {
+        String program = programOf(command);
         // The catalog's changes move data off a full disk, or delete it. Clients cannot make them.
-        if (calls(Features.CATALOG_PROGRAM, command)) {
+        if (program.equals(Features.CATALOG_PROGRAM)) {
             return;
         }
         // Revoking access may add bytes. The users have a limit of their own, but the log has none.
-        if (calls(Features.USERS_PROGRAM, command)
+        if (program.equals(Features.USERS_PROGRAM)
                 && (now.isOfQuota() || spend(bytes + (long) ENTRY_BYTES))) {
             return;
         }
         SpaceForecast forecast = trial.apply(command);
         SpaceEffect effect = forecast.effect();
-        if (effect == SpaceEffect.ADDS || !grow(forecast.grownBytes())) {
+        if (effect == SpaceEffect.ADDS || !grow(program, forecast.grownBytes())) {
             throw now.error();
         } else if (effect == SpaceEffect.FREES) {
             onRemoval.run();
@@ -126,9 +131,12 @@ final class FullDiskScreen implements WriteScreen {
         }
     }
 
-    private synchronized boolean grow(long bytes) {
-        boolean fits = grownBytes + bytes <= GROWTH_BYTES_MAX;
-        grownBytes = Math.max(0, grownBytes + (fits ? bytes : 0));
+    private synchronized boolean grow(String program, long bytes) {
+        long grown = grownBytes.getOrDefault(program, 0L) + bytes;
+        boolean fits = grown <= GROWTH_BYTES_MAX;
+        if (fits) {
+            grownBytes.put(program, Math.max(0, grown));
+        }
         return fits;
     }
 

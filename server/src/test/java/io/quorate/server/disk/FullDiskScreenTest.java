@@ -92,6 +92,21 @@ final class FullDiskScreenTest {
     }
 
     @Test
+    void aProgramNeitherUsesNorRenewsTheGrowthOfAnother() {
+        grownBytes = FullDiskScreen.GROWTH_BYTES_MAX;
+        assertThat(pass(SpaceEffect.FREES, callOf("resp"))).isEqualTo(PROPOSED);
+        assertThat(pass(SpaceEffect.FREES, callOf("etcd"))).isEqualTo(PROPOSED);
+        grownBytes = Integer.MIN_VALUE;
+        assertThat(pass(SpaceEffect.FREES, callOf("etcd"))).isEqualTo(PROPOSED);
+
+        grownBytes = 1;
+        assertThat(pass(SpaceEffect.FREES, callOf("etcd"))).isEqualTo(PROPOSED);
+        assertThat(pass(SpaceEffect.FREES, callOf("resp"))).contains("disk full");
+        screen.forgetGrowth();
+        assertThat(pass(SpaceEffect.FREES, callOf("resp"))).isEqualTo(PROPOSED);
+    }
+
+    @Test
     void sessionsOpenSlowlyAfterAFlood() {
         flood();
 
