@@ -60,6 +60,7 @@ final class RequireLoginCommand extends UsersCommand {
     private static boolean administers(StoredUser user) {
         Secrets secrets = user.getSecrets();
         return !user.getDisabled()
+                && !user.getConfined()
                 && Rights.of(user, List.of()).has(KvRole.ADMIN)
                 && (secrets.getPasswordsCount() + secrets.getTokensCount() > 0
                         || user.getByCertificate());

@@ -3,6 +3,7 @@ package io.quorate.cli.user;
 import io.quorate.admin.v1.Grant;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.wire.Role;
+import io.quorate.kv.protocol.access.Rights;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,11 @@ final class UserGrantCommand extends UserCommand {
             }
         }
         if (role != null) {
-            user.setRole(role.word()).clearConfined();
+            user.setRole(role.word());
+            // With the policy root, it stays an admin whatever its role is.
+            if (role == Role.ADMIN || !user.getPoliciesList().contains(Rights.ROOT_POLICY)) {
+                user.clearConfined();
+            }
         }
         if (liftsRedisLimits) {
             user.clearRedisLimits();

@@ -3,6 +3,7 @@ package io.quorate.cli.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Cli;
+import io.quorate.kv.client.KvAdmin;
 import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,6 +103,33 @@ class UserCommandsTest {
                         "  read redis: prefix 'shop:'",
                         "  write channels: all");
         assertThat(run("user remove shop --json").json()).containsEntry("removed", "shop");
+    }
+
+    private void addConfinedRoot() {
+        done("user add cache --policy root");
+        try (KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
+            admin.changeUsers(
+                    table ->
+                            table.toBuilder()
+                                    .setUsers(0, table.getUsers(0).toBuilder().setConfined(true))
+                                    .build());
+        }
+    }
+
+    @Test
+    void aLoginIsRequiredOnlyOnceAnOperatorCanWaiveIt() {
+        addConfinedRoot();
+
+        refused("user require-login on", 2, "--role admin");
+        done("user grant cache --role admin");
+        done("user require-login on");
+    }
+
+    @Test
+    void aLesserRoleLeavesAnAdminConfined() {
+        addConfinedRoot();
+
+        assertThat(done("user grant cache --role read")).contains("confined");
     }
 
     @Test
