@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -91,5 +92,19 @@ class AddingCommandsTest {
         apply(transaction("hset job name send data " + "x".repeat(20_000)));
 
         assertThat(store.tryOut(transaction(commands)).effect()).isEqualTo(expected);
+    }
+
+    @Test
+    void thePaddingOfALongStringTakesNoSpace() throws InterruptedException {
+        apply(transaction("set s 1"));
+        KvCommand padding =
+                transaction("eval redis.call('del','s')redis.call('setrange','t',99000,'x') 0");
+
+        assertThat(store.tryOut(padding).grownBytes()).isBetween(1L, 2_000L);
+        apply(padding);
+        while (!store.countData()) {
+            // Each call counts a part.
+        }
+        assertThat(store.dataBytes()).isBetween(99_000L % 1_024, 2_000L);
     }
 }
