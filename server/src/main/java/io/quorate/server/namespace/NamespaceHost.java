@@ -46,8 +46,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs this node's replicas of further namespaces, on a {@link NestedNode} that a {@link
- * ReplicaMover} keeps in line with the catalog. It starts nothing until the cluster has a
- * namespace, and {@link SharedLog} says when replicas may run.
+ * ReplicaMover} keeps in line with the catalog. {@link SharedLog} says when that node is needed,
+ * and when replicas may run.
  */
 @Singleton
 @Replicated

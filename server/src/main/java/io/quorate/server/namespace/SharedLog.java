@@ -89,9 +89,20 @@ final class SharedLog {
         this.mayServeAlone = config.mayServeAlone();
     }
 
-    /** Whether the node has a log, or is a witness of the others' logs. Blocks. */
+    /**
+     * Whether the node has had a log, or needs one. A sole replica makes all nodes its witnesses.
+     * Blocks.
+     */
     boolean isNeeded() {
-        return catalog.known().getNamespacesCount() > 0 || files.exists();
+        NamespaceCatalog known = catalog.known();
+        return known.containsLogs(self)
+                || known.getNamespacesList().stream()
+                        .anyMatch(
+                                each ->
+                                        each.getNodesCount() == 1
+                                                || each.getFounder() == self
+                                                || each.getNodesList().contains(self))
+                || files.exists();
     }
 
     /**

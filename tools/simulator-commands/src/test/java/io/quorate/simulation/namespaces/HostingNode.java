@@ -149,7 +149,11 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
         return node != null
                 && isUp()
                 && world.nodes().stream()
-                        .allMatch(peer -> world.folder(peer).isGivenUp() || node.isUp(peer));
+                        .allMatch(
+                                peer ->
+                                        world.folder(peer).isGivenUp()
+                                                || !world.catalog().containsLogs(peer.value())
+                                                || node.isUp(peer));
     }
 
     private void tick() {
