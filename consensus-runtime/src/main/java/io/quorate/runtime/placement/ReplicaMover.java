@@ -1,5 +1,7 @@
 package io.quorate.runtime.placement;
 
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
 import io.quorate.api.support.FutureFailure;
@@ -146,6 +148,7 @@ public final class ReplicaMover {
         progress.problem =
                 Optional.ofNullable(failure)
                         .map(FutureFailure::of)
+                        .filter(cause -> !hasLostRace(cause))
                         .map(
                                 cause ->
                                         Objects.requireNonNullElse(
@@ -153,6 +156,12 @@ public final class ReplicaMover {
         if (failure != null) {
             LOG.debug("node {} will repeat a step of group {}", node.self(), group, failure);
         }
+    }
+
+    /** Nodes that join at the same time change the members in turn, which is no problem. */
+    private static boolean hasLostRace(Throwable cause) {
+        return cause instanceof ConsensusException known
+                && known.error() instanceof ConsensusError.StaleMembership;
     }
 
     /** Why the last step of a group has failed; empty if it has not, or none is needed. */

@@ -100,7 +100,7 @@ final class Namespaces {
 
     /** See {@link NamespaceRouter#pin}. */
     BooleanSupplier pin(String name) {
-        return router.orElseThrow().pin(name);
+        return router.isEmpty() ? () -> true : router.get().pin(name);
     }
 
     ClientBudget budgetOf(String name) {

@@ -284,12 +284,14 @@ public final class TestNodes implements AutoCloseable {
 
     /** The threads of the JDK, and of the pool that all clients share, stay idle for a minute. */
     private static boolean isShared(Thread thread) {
+        // Read once: it becomes null when the thread ends.
+        ThreadGroup group = thread.getThreadGroup();
         return thread.getName().equals("kv-client-callbacks")
                 || thread.getName().startsWith("ForkJoinPool.commonPool")
                 || thread.getName().equals("CompletableFutureDelayScheduler")
-                || thread.getThreadGroup() == null
-                || thread.getThreadGroup().getName().equals("system")
-                || thread.getThreadGroup().getName().equals("InnocuousThreadGroup");
+                || group == null
+                || group.getName().equals("system")
+                || group.getName().equals("InnocuousThreadGroup");
     }
 
     @Override
