@@ -101,6 +101,12 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
     /** How many steps the present start has waited. Guarded by this. */
     private long waits;
 
+    /**
+     * Whether the present log is a replacement that has not run yet. If it fails too, the disk may
+     * be broken. Guarded by this.
+     */
+    private boolean hasGivenUp;
+
     private UnaryOperator<LocalReplicas> observer = UnaryOperator.identity();
 
     NamespaceHost(
@@ -181,10 +187,11 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             if (isStopped || !log.isNeeded()) {
                 return RecurringTask.IDLE;
             }
-            if (reports.ownLog().getLost() && log.mayGiveUp()) {
+            if (reports.ownLog().getLost() && !hasGivenUp && log.mayGiveUp()) {
                 if (!log.giveUp()) {
                     return BUSY_PERIOD_MILLIS;
                 }
+                hasGivenUp = true;
                 report(SOUND);
                 restartNanos = scheduler.nanoTime();
             }
@@ -243,6 +250,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             return awaitStart(log.awaitingPeer());
         }
         isConfirmed = true;
+        hasGivenUp = false;
         recording.runWithin(recordLog());
         report(SOUND);
         scrub.runWithin(pace.isOn() ? ScrubPace.PAUSE_MILLIS_MIN : RecurringTask.IDLE);

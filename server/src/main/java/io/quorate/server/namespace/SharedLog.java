@@ -132,10 +132,7 @@ final class SharedLog {
             throw new LogIdentity.LostException("is missing");
         }
         if (numbering == null || numbering.isCompletedExceptionally()) {
-            numbering =
-                    catalog.change(next -> next.putLogs(self, next.getLogsOrDefault(self, 0) + 1))
-                            .thenApply(stored -> stored.getLogsOrThrow(self))
-                            .toCompletableFuture();
+            numbering = requestNumber();
         }
         Integer number = resultOf(numbering).orElse(null);
         if (number == null) {
@@ -143,6 +140,12 @@ final class SharedLog {
         }
         numbering = null;
         return Optional.of(files.open(identity.check(OptionalLong.of(number))));
+    }
+
+    private CompletableFuture<Integer> requestNumber() {
+        return catalog.change(next -> next.putLogs(self, next.getLogsOrDefault(self, 0) + 1))
+                .thenApply(stored -> stored.getLogsOrThrow(self))
+                .toCompletableFuture();
     }
 
     private boolean hadLogBeforeStart() {
@@ -184,6 +187,7 @@ final class SharedLog {
         if (isConfirmed) {
             files.setAside();
             identity.clear();
+            numbering = requestNumber();
         }
         return isConfirmed;
     }
