@@ -108,22 +108,40 @@ public final class ArchivedCluster {
     }
 
     /**
-     * Of a namespace's archives from before and after a restore of its cluster, keeps the one for a
-     * point.
+     * Of a namespace's archives in a cluster, and in those from which that was restored, keeps the
+     * one for a point. A restore into any other cluster may be a trial, and so replaces nothing.
      */
-    public static List<Archive> current(List<Archive> archives, RestorePoint point)
+    public static List<Archive> current(List<Archive> archives, String cluster, RestorePoint point)
             throws IOException {
         List<Archive> kept = new ArrayList<>(archives);
-        for (Archive before : archives) {
-            for (Archive after : archives) {
-                Optional<Long> restored =
-                        idOf(before).map(id -> RestoredCatalog.newId(id, after.id().cluster()));
-                if (restored.isPresent() && restored.equals(idOf(after))) {
-                    kept.remove(hasSnapshotBy(after, point) ? before : after);
+        for (Archive own : archives) {
+            if (own.id().cluster().equals(cluster)) {
+                Archive chosen = own;
+                for (Archive earlier : originsOf(own, archives)) {
+                    if (hasSnapshotBy(chosen, point)) {
+                        kept.remove(earlier);
+                    } else {
+                        kept.remove(chosen);
+                        chosen = earlier;
+                    }
                 }
             }
         }
         return kept;
+    }
+
+    /** The archive from which one was restored, then the origin of that, and so on. */
+    private static List<Archive> originsOf(Archive restored, List<Archive> archives) {
+        List<Archive> origins = new ArrayList<>();
+        for (Archive each : archives) {
+            Optional<Long> next =
+                    idOf(each).map(id -> RestoredCatalog.newId(id, restored.id().cluster()));
+            if (next.isPresent() && next.equals(idOf(restored))) {
+                origins.add(each);
+                origins.addAll(originsOf(each, archives));
+            }
+        }
+        return origins;
     }
 
     private static Optional<Long> idOf(Archive archive) {

@@ -19,6 +19,7 @@ import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Warning;
 import io.quorate.cli.local.ClusterFolder;
+import io.quorate.kv.client.KvClient;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
@@ -124,7 +125,7 @@ final class SourceOptions {
                             .filter(each -> each.getName().equals(from))
                             .findFirst();
             if (point != null) {
-                rebuild(point, running, config(endpoints, err), built, err);
+                rebuild(point, running, endpoints, built, err);
             } else if (running.isPresent() || further().isEmpty()) {
                 new LiveBackup(endpoints, further(), false, err, err).saveIn(built);
             } else {
@@ -157,25 +158,36 @@ final class SourceOptions {
     private void rebuild(
             RestorePoint at,
             Optional<Namespace> running,
-            Optional<Config> config,
+            Endpoints endpoints,
             Path target,
             PrintWriter err)
             throws IOException {
-        try (BackupStore store = archive.store(location, config);
+        try (BackupStore store = archive.store(location, config(endpoints, err));
                 StagedFile staged = new StagedFile(target);
-                OpenArchive open = archive.open(archiveIn(store, at, running, err), err)) {
+                OpenArchive open =
+                        archive.open(archiveIn(store, at, running, endpoints, err), err)) {
             open.save(at, staged);
         }
     }
 
     /** Of several namespaces with the name, the running one is meant. */
     private Archive archiveIn(
-            BackupStore store, RestorePoint at, Optional<Namespace> running, PrintWriter err)
+            BackupStore store,
+            RestorePoint at,
+            Optional<Namespace> running,
+            Endpoints endpoints,
+            PrintWriter err)
             throws IOException {
-        List<Archive> named =
-                ArchivedCluster.current(
-                        store.archives(archive.of(), OptionalInt.empty(), further()), at);
+        List<Archive> all = store.archives(archive.of(), OptionalInt.empty(), further());
+        if (all.size() == 1) {
+            return all.get(0);
+        }
+        List<Archive> named = ArchivedCluster.current(all, clusterAt(endpoints), at);
         if (named.size() == 1) {
+            Warning.print(
+                    err,
+                    "namespace %s has backups from before and after a restore; this reads those of cluster %s, and --of chooses others"
+                            .formatted(from, named.get(0).id().cluster()));
             return named.get(0);
         }
         List<Archive> own =
@@ -197,5 +209,11 @@ final class SourceOptions {
                         + from
                         + "', and add --of");
         return own.get(0);
+    }
+
+    private static String clusterAt(Endpoints endpoints) {
+        try (KvClient client = endpoints.connect()) {
+            return client.status(false).join().getCluster();
+        }
     }
 }
