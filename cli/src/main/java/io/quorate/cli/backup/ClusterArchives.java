@@ -4,7 +4,6 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
-import io.quorate.backup.archive.Heartbeat;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.RestorePoint;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** A cluster's saved catalog, and the archives of its namespaces in a store. */
 public final class ClusterArchives {
@@ -57,12 +55,8 @@ public final class ClusterArchives {
                 ofDefault.store(), new ArchiveId(ofDefault.id().cluster(), name.toString()));
     }
 
-    /**
-     * Empty if the namespace was never written, or its backups are lost; its {@link Heartbeat}
-     * tells which.
-     */
-    public Optional<Archive> archiveOf(Namespace entry) {
-        return Optional.of(placeOf(entry)).filter(archive -> all.contains(archive.id()));
+    boolean has(Archive archive) {
+        return all.contains(archive.id());
     }
 
     /** The archives of the namespaces that were created after the catalog was saved. */

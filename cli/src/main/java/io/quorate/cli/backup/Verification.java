@@ -28,7 +28,7 @@ public record Verification(ArchiveOptions options, Optional<RestorePoint> since,
     /**
      * What one archive has shown.
      *
-     * @param ranges none if nothing can be restored, or if the namespace was never written
+     * @param ranges none if nothing can be restored
      */
     public record Result(ArchiveId id, Verifier.Report report, List<Coverage.Range> ranges) {
         public String namespace() {
@@ -52,7 +52,9 @@ public record Verification(ArchiveOptions options, Optional<RestorePoint> since,
             String gap =
                     "%s ends at position %s, but was written up to %s"
                             .formatted(archive.id(), end, heartbeat.get().position());
-            if (System.currentTimeMillis() - heartbeat.get().timeMillis() > SILENCE_MILLIS) {
+            if (heartbeat.get().stored() > end) {
+                report = report.withGap(gap + "; the store has lost objects that it had");
+            } else if (System.currentTimeMillis() - heartbeat.get().timeMillis() > SILENCE_MILLIS) {
                 report = report.withGap(gap);
             } else {
                 Warning.print(err, gap + "; a running cluster may still upload the rest");
@@ -82,9 +84,7 @@ public record Verification(ArchiveOptions options, Optional<RestorePoint> since,
         for (Namespace entry : cluster.namespaces()) {
             Archive archive = cluster.placeOf(entry);
             results.add(
-                    cluster.archiveOf(entry).isPresent()
-                            ? further.ofFurther(archive)
-                            : ofAbsent(archive, entry));
+                    cluster.has(archive) ? further.ofFurther(archive) : ofAbsent(archive, entry));
         }
         cluster.unlisted().forEach(archive -> results.add(further.ofFurther(archive)));
         return results;
@@ -110,15 +110,20 @@ public record Verification(ArchiveOptions options, Optional<RestorePoint> since,
         }
     }
 
+    /** Each namespace that has served has an archive, even if no client has written to it. */
     private static Result ofAbsent(Archive archive, Namespace entry) throws IOException {
-        Optional<Long> position = Heartbeat.lastOf(archive).map(Heartbeat::position);
-        boolean isUnwritten = position.map(last -> last == 0).orElse(!entry.getReady());
-        String problem =
-                archive.id()
-                        + (position.isPresent()
-                                ? " is missing, though the namespace was written"
-                                : " is missing: the namespace's backups are lost, unless it was never written");
-        return unread(archive, isUnwritten ? List.of() : List.of(problem));
+        if (entry.getReady() || Heartbeat.lastOf(archive).isPresent()) {
+            return unread(
+                    archive,
+                    List.of(archive.id() + " is missing, so the namespace cannot be restored"));
+        }
+        return unread(
+                archive,
+                entry.hasRestore()
+                        ? List.of(
+                                archive.id()
+                                        + " begins only once the namespace is restored; keep the backups that it comes from")
+                        : List.of());
     }
 
     private static Result unread(Archive archive, List<String> problems) {

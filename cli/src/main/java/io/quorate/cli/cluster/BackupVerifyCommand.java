@@ -195,7 +195,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
     private void print(Verification.Result result) {
         Verifier.Report report = result.report();
         if (report.isIntact() && report.snapshots() == 0) {
-            out().println("it was never written, and needs no backup");
+            out().println("it is being created, and needs no backup yet");
             return;
         }
         out().printf(

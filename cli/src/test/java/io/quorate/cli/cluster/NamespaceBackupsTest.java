@@ -219,7 +219,6 @@ class NamespaceBackupsTest {
                 .contains("verifies each: jobs, shop");
 
         DurableFiles.deleteTree(archiveOf("shop"));
-        assertThat(offline(verify).out())
-                .contains("though the namespace was written", "1 of 3 namespaces: shop");
+        assertThat(offline(verify).out()).contains("is missing, so", "1 of 3 namespaces: shop");
     }
 }

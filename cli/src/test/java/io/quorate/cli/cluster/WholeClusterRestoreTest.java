@@ -213,10 +213,54 @@ class WholeClusterRestoreTest {
                     " --from shop --backups %s/store --identity %s/key --at "
                             .formatted(directory, shared);
             ok(next, "namespace create before" + from + idle);
-            ok(next, "namespace create shop" + from + "latest");
+            assertThat(ok(next, "namespace create shop" + from + "latest").err())
+                    .contains("reads those of cluster next");
             assertThat(keysOf(next, "before")).contains("last").doesNotContain("newer");
             assertThat(keysOf(next, "shop")).contains("last", "newer");
+
+            // For the original, that restore was only a trial.
+            try (FolderCluster old = new FolderCluster(directory.resolve("old"), "--nodes=1")) {
+                old.start(1);
+                assertThat(
+                                old.run(
+                                                ("namespace create shop --timeout 60"
+                                                                + from
+                                                                + "latest")
+                                                        .split(" "))
+                                        .err())
+                        .contains("choose by --of");
+            }
         }
+    }
+
+    private Cli verify(String cluster) {
+        return Cli.run(
+                "cluster backup verify %s/store --identity %s/key --of %s"
+                        .formatted(directory, shared, cluster)
+                        .split(" "));
+    }
+
+    @Test
+    void aLostEndFailsTheVerificationAtOnce() throws IOException {
+        succeeded(verify("old"));
+        removeFromStore(".*_shop_[^/]*/log");
+        Cli verified = verify("old");
+        assertThat(verified.exit()).isEqualTo(1);
+        assertThat(verified.out()).contains("has lost objects", "1 of 4 namespaces: shop");
+    }
+
+    @Test
+    void aNamespaceThatIsStillRestoringFailsTheVerification() throws IOException {
+        try (FolderCluster next = next(1)) {
+            backUp(next, directory);
+            succeeded(restore(next, "--at latest"));
+            Folders.remove(next.config(1).dataDirectory().resolve("namespaces"));
+            next.start(1);
+            TestNodes.await(() -> verify("next").out().contains("namespace shop"));
+        }
+        Cli verified = verify("next");
+        assertThat(verified.exit()).isEqualTo(1);
+        assertThat(verified.out()).contains("keep the backups that it comes from");
     }
 
     @Test

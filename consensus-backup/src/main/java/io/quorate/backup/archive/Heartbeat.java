@@ -16,15 +16,17 @@ import java.util.stream.Collectors;
  * group was idle from one that has lost its end.
  *
  * <p>Each node keeps replacing one object in the archive of its group 0, with a line for each
- * group: the history, the position, the time, the engine, and the SHA-256 of these.
+ * group: the history, both positions, the time, the engine, and the SHA-256 of these.
  *
  * @param position that of the group's last command; 0 if it has had none
+ * @param stored how far the leader has seen the archive reach
  */
-public record Heartbeat(ArchiveId archive, long position, long timeMillis, String engine) {
+public record Heartbeat(
+        ArchiveId archive, long position, long stored, long timeMillis, String engine) {
     private static final String FOLDER = "heartbeats/";
     private static final int BYTES_MAX = 32 << 20;
     private static final Pattern LINE =
-            Pattern.compile("(\\S+) (\\d{1,18}) (\\d{1,15}) (\\S+) \\w+");
+            Pattern.compile("(\\S+) (\\d{1,18}) (\\d{1,18}) (\\d{1,15}) (\\S+) \\w+");
 
     /**
      * The archive with another's heartbeats. A namespace's history is that of {@code default}, then
@@ -74,12 +76,14 @@ public record Heartbeat(ArchiveId archive, long position, long timeMillis, Strin
                                         archive,
                                         Long.parseLong(fields.group(2)),
                                         Long.parseLong(fields.group(3)),
-                                        fields.group(4)))
+                                        Long.parseLong(fields.group(4)),
+                                        fields.group(5)))
                 .filter(parsed -> parsed.line().equals(line));
     }
 
     private String line() {
-        String fields = archive.history() + " " + position + " " + timeMillis + " " + engine;
+        String fields =
+                archive.history() + " " + position + " " + stored + " " + timeMillis + " " + engine;
         return fields + " " + Sha256.of(fields.getBytes(StandardCharsets.UTF_8));
     }
 }

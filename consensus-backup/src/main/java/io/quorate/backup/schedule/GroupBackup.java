@@ -150,7 +150,13 @@ final class GroupBackup implements LogThreads.Source {
         long now = nowMillis();
         EngineStatus status = engine.status();
         return status.leading() && status.applied() >= status.decided()
-                ? Optional.of(new Heartbeat(current.id(), spool.needed(), now, engine.name()))
+                ? Optional.of(
+                        new Heartbeat(
+                                current.id(),
+                                spool.needed(),
+                                frontier.position(),
+                                now,
+                                engine.name()))
                 : Optional.empty();
     }
 

@@ -165,7 +165,8 @@ final class LeftSpools implements AutoCloseable {
                                     new Concern(
                                             GroupBackup.CONCERN,
                                             text,
-                                            "check the store, and the node's access to it",
+                                            "check the store, and the node's access to it; to give up these commands, stop the node and delete "
+                                                    + folder,
                                             ""))
                     .stream()
                     .toList();
