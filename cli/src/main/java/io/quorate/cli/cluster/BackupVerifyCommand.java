@@ -216,7 +216,10 @@ final class BackupVerifyCommand extends ArchiveCommand {
                 out().println("INCOMPLETE:");
             }
         } else {
-            out().println("DAMAGED; what lies before a damaged object can still be restored:");
+            out().println(
+                            report.snapshots() == 0
+                                    ? "CANNOT BE READ:"
+                                    : "DAMAGED; what lies before a damaged object can still be restored:");
             report.problems().forEach(problem -> out().println("  " + problem));
         }
         report.gaps().forEach(gap -> out().println("  " + gap));

@@ -212,11 +212,6 @@ class WholeClusterRestoreTest {
             String from =
                     " --from shop --backups %s/store --identity %s/key --at "
                             .formatted(directory, shared);
-            ok(next, "namespace create before" + from + idle);
-            assertThat(ok(next, "namespace create shop" + from + "latest").err())
-                    .contains("reads those of cluster next");
-            assertThat(keysOf(next, "before")).contains("last").doesNotContain("newer");
-            assertThat(keysOf(next, "shop")).contains("last", "newer");
 
             // For the original, that restore was only a trial.
             try (FolderCluster old = new FolderCluster(directory.resolve("old"), "--nodes=1")) {
@@ -230,6 +225,12 @@ class WholeClusterRestoreTest {
                                         .err())
                         .contains("choose by --of");
             }
+
+            ok(next, "namespace create before" + from + idle);
+            assertThat(ok(next, "namespace create shop" + from + "latest").err())
+                    .contains("reads those of cluster next");
+            assertThat(keysOf(next, "before")).contains("last").doesNotContain("newer");
+            assertThat(keysOf(next, "shop")).contains("last", "newer");
         }
     }
 

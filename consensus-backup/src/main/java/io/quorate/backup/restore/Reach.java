@@ -64,11 +64,11 @@ public record Reach(Verdict verdict, Instant until) {
             case COMPLETE -> Optional.empty();
             case UNKNOWN ->
                     Optional.of(
-                            "the backups end at %s, before %s: the store has no later sign of %s; any writes in between are lost"
+                            "for %3$s, the backups end at %1$s, before %2$s: the store has no later sign of %3$s; any writes in between are lost"
                                     .formatted(until, point, subject));
             case LOST ->
                     Optional.of(
-                            "the backups end at %s, but %s was written after that; those writes are lost"
+                            "%2$s was written after its backups end at %1$s; those writes are lost"
                                     .formatted(until, subject));
         };
     }
