@@ -195,7 +195,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
     private void print(Verification.Result result) {
         Verifier.Report report = result.report();
         if (report.isIntact() && report.snapshots() == 0) {
-            out().println("it was never written, and needs no backup");
+            out().println("it is being created, and needs no backup yet");
             return;
         }
         out().printf(
@@ -216,7 +216,10 @@ final class BackupVerifyCommand extends ArchiveCommand {
                 out().println("INCOMPLETE:");
             }
         } else {
-            out().println("DAMAGED; what lies before a damaged object can still be restored:");
+            out().println(
+                            report.snapshots() == 0
+                                    ? "CANNOT BE READ:"
+                                    : "DAMAGED; what lies before a damaged object can still be restored:");
             report.problems().forEach(problem -> out().println("  " + problem));
         }
         report.gaps().forEach(gap -> out().println("  " + gap));
