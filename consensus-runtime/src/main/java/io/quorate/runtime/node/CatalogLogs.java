@@ -1,10 +1,14 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
 import io.quorate.api.ReplicaNode;
 import io.quorate.runtime.repair.LogDirectory;
 import io.quorate.runtime.repair.LogGaps;
+import io.quorate.runtime.storage.SharedStorage;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -62,15 +66,28 @@ record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>
     }
 
     @Override
+    public Map<Integer, List<Bytes>> listings() {
+        return Map.of(SharedStorage.CATALOG, catalog.records());
+    }
+
+    @Override
     public Optional<LogGaps> gaps(int name) {
         return catalog.gaps(name);
+    }
+
+    @Override
+    public String advice(int name) {
+        return "start the other members of group "
+                + groupOf(name)
+                + ". If none has these data, name the group in removeGroups of this node's builder";
     }
 
     /**
      * Whether the log belongs to a generation that has not started yet. Such a log is not in use,
      * but must keep its records.
      */
-    boolean isKept(int stored) {
+    @Override
+    public boolean isKept(int stored) {
         return catalog.all().stream()
                 .filter(replica -> replica.logs().containsValue(stored))
                 .anyMatch(replica -> isAhead(replica, stored));

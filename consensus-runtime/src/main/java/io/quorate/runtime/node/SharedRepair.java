@@ -6,8 +6,10 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.Transport;
 import io.quorate.runtime.repair.GapRepair;
 import io.quorate.runtime.repair.LogGaps;
+import io.quorate.runtime.repair.Repair;
 import io.quorate.runtime.repair.RepairLink;
 import io.quorate.runtime.repair.Scrubber;
 import io.quorate.runtime.storage.DamagedStorage;
@@ -58,12 +60,7 @@ public final class SharedRepair {
                         node.storage().files(),
                         logs,
                         log -> groupOf(log).map(HostedGroup::engine),
-                        new RepairLink(
-                                node.plan().cluster(),
-                                node.self(),
-                                node.transport(),
-                                node.environment().lanes().ownLanes("repair"),
-                                logs::tag),
+                        link(node.plan(), node.environment(), node.transport(), logs),
                         new Scrubber.Pace(
                                 SCRUB_TICK,
                                 node.plan()
@@ -97,8 +94,64 @@ public final class SharedRepair {
                 kept.put(stored, storage.remains(stored));
             }
         }
-        kept.put(SharedStorage.CATALOG, DamagedStorage.Replacement.of(catalog.records()));
+        logs.listings()
+                .forEach((log, records) -> kept.put(log, DamagedStorage.Replacement.of(records)));
         storage.replace(kept, logs::isKept);
+    }
+
+    /**
+     * Creates a repair of all groups at once, for a node that has not started. Prefer {@link
+     * #confine}, with which no group waits for another.
+     *
+     * @param transport a transport that only the repair uses
+     */
+    public static Repair ofLog(
+            DamagedStorage storage,
+            ReplicaRuntime.NodePlan plan,
+            NodeEnvironment environment,
+            Transport transport) {
+        CatalogContents catalog = new CatalogContents();
+        storage.outlines(SharedStorage.CATALOG).forEach(catalog::apply);
+        for (int group : new TreeSet<>(plan.removedGroups())) {
+            StoredReplica removed = catalog.get(group);
+            if (removed != null) {
+                catalog.apply(CatalogContents.remove(group, removed.lineage()));
+            }
+        }
+        CatalogLogs logs = new CatalogLogs(catalog, environment::formatOf);
+        for (StoredReplica replica : catalog.all()) {
+            if (catalog.logWithGaps(replica.group()).isPresent()) {
+                throw storage.refusal("group " + replica.group() + " awaits a repair of its own");
+            }
+            for (String engine : replica.enginesByLog().values()) {
+                if (environment.formatOf(engine).isEmpty()) {
+                    throw storage.refusal(
+                            "the engine '"
+                                    + engine
+                                    + "' of group "
+                                    + replica.group()
+                                    + " is missing, or cannot repair a log");
+                }
+            }
+        }
+        return new Repair(
+                storage,
+                Optional.of(logs),
+                link(plan, environment, transport, logs),
+                progress -> LOG.warn("node {} {}", plan.self().id(), progress));
+    }
+
+    private static RepairLink link(
+            ReplicaRuntime.NodePlan plan,
+            NodeEnvironment environment,
+            Transport transport,
+            CatalogLogs logs) {
+        return new RepairLink(
+                plan.cluster(),
+                plan.self().id(),
+                transport,
+                environment.lanes().ownLanes("repair"),
+                logs::tag);
     }
 
     void start() {

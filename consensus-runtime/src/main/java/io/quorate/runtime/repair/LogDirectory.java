@@ -1,6 +1,9 @@
 package io.quorate.runtime.repair;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -26,6 +29,26 @@ public interface LogDirectory {
      */
     int tag(int name);
 
-    /** The gaps of a log; empty unless it awaits its repair. */
-    Optional<LogGaps> gaps(int name);
+    /**
+     * Whether the log with this storage number must keep its records although it is not in use.
+     * Such a log holds no commands.
+     */
+    boolean isKept(int stored);
+
+    /**
+     * The new contents of each log that lists other logs, such as the catalog of groups. The keys
+     * are storage numbers, and the values are the records with which a repair rewrites those logs.
+     */
+    Map<Integer, List<Bytes>> listings();
+
+    /**
+     * Advice for an operator: which group the log belongs to, and what to do if no peer can repair
+     * it.
+     */
+    String advice(int name);
+
+    /** The gaps of a log; empty unless it awaits its repair. Internal. */
+    default Optional<LogGaps> gaps(int name) {
+        return Optional.empty();
+    }
 }

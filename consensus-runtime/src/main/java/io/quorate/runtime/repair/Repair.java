@@ -7,6 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.storage.DamagedStorage;
+import io.quorate.runtime.storage.Holdings;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,8 +24,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Repairs the damaged storage of one group before any engine runs on it. During the repair, the
- * node only exchanges commands and snapshots with its peers, and counts toward no quorum. It waits
+ * Repairs a damaged storage before any engine runs on it. During the repair, the node only
+ * exchanges commands and snapshots with its peers, and counts toward no quorum. It waits
  * indefinitely until some peer has the missing data.
  */
 public final class Repair implements AutoCloseable {
@@ -35,6 +36,10 @@ public final class Repair implements AutoCloseable {
 
     private final DamagedStorage storage;
 
+    /** The logs of a shared storage; empty for a storage of one group. */
+    private final Optional<LogDirectory> directory;
+
+    private final Holdings holdings;
     private final RepairLink link;
     private final RepairSource source;
     private final Consumer<String> progress;
@@ -54,10 +59,25 @@ public final class Repair implements AutoCloseable {
      *     "asks its peers for ..."
      */
     public Repair(DamagedStorage storage, RepairLink link, Consumer<String> progress) {
+        this(storage, Optional.empty(), link, progress);
+    }
+
+    /**
+     * Like {@link #Repair(DamagedStorage, RepairLink, Consumer)}. If {@code directory} is present,
+     * the storage is shared by many groups, and the directory lists their logs.
+     */
+    public Repair(
+            DamagedStorage storage,
+            Optional<LogDirectory> directory,
+            RepairLink link,
+            Consumer<String> progress) {
         this.storage = storage;
+        this.directory = directory;
+        this.holdings =
+                directory.<Holdings>map(logs -> new NamedHoldings(storage, logs)).orElse(storage);
         this.link = link;
         this.progress = progress;
-        this.source = new RepairSource(storage, link);
+        this.source = new RepairSource(holdings, link);
     }
 
     /**
@@ -79,14 +99,16 @@ public final class Repair implements AutoCloseable {
             source.withholdSnapshots();
         }
         List<RepairPlan> plans = new ArrayList<>();
-        storage.formats()
+        holdings.formats()
                 .forEach(
                         (log, format) ->
                                 plans.add(
                                         new RepairPlan(
                                                 storage,
                                                 log,
-                                                log,
+                                                directory
+                                                        .map(logs -> logs.stored(log).orElseThrow())
+                                                        .orElse(log),
                                                 format,
                                                 needsSnapshot(log, applied.orElse(0)))));
         List<Member> newestFirst = new ArrayList<>(configured);
@@ -101,7 +123,12 @@ public final class Repair implements AutoCloseable {
         }
         if (open.isPresent() && peers.isEmpty()) {
             throw storage.refusal(
-                    "it lacks " + open.get().describeMissing() + ", and the node has no peer");
+                    "it lacks "
+                            + open.get().describeMissing()
+                            + ", and the node has no peer"
+                            + directory
+                                    .map(logs -> "; " + logs.advice(open.get().log()))
+                                    .orElse(""));
         }
         open.ifPresent(plan -> progress.accept("asks its peers for " + plan.describeMissing()));
         reportNanos = link.lanes().nanoTime();
@@ -115,7 +142,11 @@ public final class Repair implements AutoCloseable {
      * the state, and no later generation has a non-empty snapshot.
      */
     private boolean needsSnapshot(int log, long applied) {
-
+        if (directory.isPresent()) {
+            // On a shared storage, a group's damaged snapshot is replaced later, when that group is
+            // opened, so that the other groups need not wait for the replacement.
+            return false;
+        }
         boolean hasNewer =
                 storage.formats().tailMap(log + 1).keySet().stream()
                         .flatMap(later -> storage.snapshots(later).current().stream())
@@ -170,7 +201,19 @@ public final class Repair implements AutoCloseable {
         progress.accept(
                 "still waits for "
                         + search.plan().describeMissing()
-                        + "; start the other members, with a version that repairs. If none has these data, replace this node or restore a backup");
+                        + "; "
+                        + advice(search.plan().log()));
+        if (directory.isPresent()) {
+            // Move on to the next group, so that every stalled group is reported.
+            queue.addLast(queue.removeFirst());
+        }
+    }
+
+    private String advice(int log) {
+        return directory
+                .map(logs -> logs.advice(log))
+                .orElse(
+                        "start the other members, with a version that repairs. If none has these data, replace this node or restore a backup");
     }
 
     private interface Step {
@@ -208,15 +251,25 @@ public final class Repair implements AutoCloseable {
                     !search.isFetchingSnapshot(),
                     "log %d is rewritten while a snapshot for it is being fetched",
                     search.plan().log());
-            plans.put(search.plan().log(), search.plan());
+            plans.put(search.plan().storedLog(), search.plan());
             fetched.addAll(search.fetched());
         }
         check(
-                plans.size() == storage.formats().size(),
+                plans.size() == holdings.formats().size(),
                 "logs %s are in use, but only %s would keep their records",
-                storage.formats().keySet(),
+                holdings.formats().keySet(),
                 plans.keySet());
-        storage.replace(plans);
+        if (directory.isPresent()) {
+            Map<Integer, DamagedStorage.Replacement> all = new TreeMap<>(plans);
+            directory
+                    .get()
+                    .listings()
+                    .forEach(
+                            (log, records) -> all.put(log, DamagedStorage.Replacement.of(records)));
+            storage.replace(all, directory.get()::isKept);
+        } else {
+            storage.replace(plans);
+        }
         outcome.complete(
                 Optional.of(
                         fetched.isEmpty()

@@ -72,6 +72,10 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
         return name;
     }
 
+    int storedLog() {
+        return log;
+    }
+
     @Override
     public SnapshotStore snapshots() {
         return storage.snapshots(log);

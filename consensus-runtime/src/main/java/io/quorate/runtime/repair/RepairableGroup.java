@@ -196,7 +196,7 @@ public final class RepairableGroup {
     }
 
     /** Waits for the outcome of {@link Repair#start}, and throws as {@link #repair} does. */
-    private static Optional<String> await(
+    public static Optional<String> await(
             CompletionStage<Optional<String>> outcome, StorageContext context) {
         try {
             return outcome.toCompletableFuture().get();

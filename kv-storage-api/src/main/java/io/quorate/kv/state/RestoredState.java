@@ -69,6 +69,7 @@ public final class RestoredState {
 
     /**
      * Writes a suspended state without data, for a group that takes the place of an earlier one.
+     * Internal.
      */
     public static void writeEmpty(long position, OutputStream out) throws IOException {
         KvSnapshotFormat.write(new Empty(position), out);

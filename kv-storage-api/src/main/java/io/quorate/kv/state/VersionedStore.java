@@ -134,7 +134,10 @@ public final class VersionedStore {
         return writer.numbering().isSuspended();
     }
 
-    /** Whether a version was written by a cluster from whose backup this state was restored. */
+    /**
+     * Whether a version was written by a cluster from whose backup this state was restored.
+     * Internal.
+     */
     public boolean isFromBackup(long version) {
         return isSuspended()
                 ? version <= version()
