@@ -20,7 +20,7 @@ record FallbackFolder(Path configured, Path fallback) {
 
     private static boolean canCreate(Path folder) {
         Path parent = folder.getParent();
-        return Files.exists(folder) || parent == null
+        return (Files.exists(folder) || parent == null)
                 ? Files.isWritable(folder)
                 : canCreate(parent);
     }
