@@ -272,7 +272,7 @@ public final class ReplicaNode implements AutoCloseable {
             if (!(e.error() instanceof ConsensusError.Corrupt)) {
                 throw e;
             }
-            await(node.repair(number).orElseThrow(() -> e), Optional.empty(), "");
+            await(node.repairSnapshot(number).orElseThrow(() -> e), Optional.empty(), "");
             return openRepaired(number, opening);
         }
     }

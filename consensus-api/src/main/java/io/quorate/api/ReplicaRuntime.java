@@ -182,7 +182,7 @@ public interface ReplicaRuntime {
          * returns the future of that repair. Empty if nothing is damaged, or only the snapshot of a
          * group without peers.
          */
-        Optional<CompletableFuture<Void>> repair(int group);
+        Optional<CompletableFuture<Void>> repairSnapshot(int group);
 
         /**
          * Asks to join a group, and completes when this node is a member and stores the group. The

@@ -217,7 +217,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     }
 
     @Override
-    public Optional<CompletableFuture<Void>> repair(int group) {
+    public Optional<CompletableFuture<Void>> repairSnapshot(int group) {
         return changing(
                 group,
                 () -> {

@@ -256,9 +256,9 @@ public final class NestedNode implements AutoCloseable {
         return parts.catalog().contents().logWithGaps(group).isPresent();
     }
 
-    /** See {@link ReplicaRuntime.Node#repair}. */
+    /** See {@link ReplicaRuntime.Node#repairSnapshot}. */
     public Optional<CompletableFuture<Void>> repair(int group) {
-        return node.repair(group);
+        return node.repairSnapshot(group);
     }
 
     /** Deletes the log and the snapshots of a closed replica. Blocks. */

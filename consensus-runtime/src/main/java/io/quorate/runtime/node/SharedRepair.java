@@ -169,7 +169,7 @@ public final class SharedRepair {
         }
     }
 
-    /** See {@link ReplicaRuntime.Node#repair}. */
+    /** See {@link ReplicaRuntime.Node#repairSnapshot}. */
     Optional<CompletableFuture<Void>> repair(StoredReplica replica) {
         return logs.catalog()
                 .logWithGaps(replica.group())

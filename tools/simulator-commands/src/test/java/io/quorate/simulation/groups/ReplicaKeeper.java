@@ -141,7 +141,7 @@ final class ReplicaKeeper {
             client = new ReplicaClient(world, host, plan, group, state, transport, random);
         } catch (ConsensusException e) {
             awaited =
-                    node.repair(plan.number)
+                    node.repairSnapshot(plan.number)
                             .filter(repair -> host.isDamaged())
                             .orElseThrow(() -> e);
             repairDueMillis = host.worldMillis() + REPAIR_MILLIS_MAX;
