@@ -80,6 +80,8 @@ final class Peers {
             progress.seq = reply.seq();
             progress.lastContact = now;
             progress.neverLeads = !reply.mayLead();
+            // It falls if the peer has restarted with an older state.
+            progress.decided = reply.decided();
         }
         if (isBound) {
             progress.boundSeq = Math.max(progress.boundSeq, reply.seq());
