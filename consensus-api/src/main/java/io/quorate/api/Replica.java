@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -316,6 +317,11 @@ public final class Replica implements AutoCloseable {
     /** The status of the links to all peers. */
     public List<PeerLink> links() {
         return transport.links();
+    }
+
+    /** As {@link Storage#timeSyncs}, for a replica with a storage of its own. Internal. */
+    public void timeSyncs(LongConsumer listener) {
+        group.timeSyncs(listener);
     }
 
     /** The operations on this replica's group: its members, its leader, its engine and more. */

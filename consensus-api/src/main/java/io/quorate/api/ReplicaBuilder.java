@@ -35,6 +35,8 @@ public final class ReplicaBuilder {
     private ProviderChoice transport = new ProviderChoice(null, Map.of());
     private ProviderChoice storage = new ProviderChoice(DURABLE, Map.of());
     private @Nullable EngineFactory factory;
+    private BiFunction<TransportProvider, TransportContext, Transport> transportFactory =
+            TransportProvider::create;
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TransportLimits.DEFAULT;
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
@@ -94,6 +96,13 @@ public final class ReplicaBuilder {
     /** Selects the transport. Settings that are not given keep their defaults. */
     public ReplicaBuilder transport(String name, Map<String, String> settings) {
         transport = new ProviderChoice(name, settings);
+        return this;
+    }
+
+    /** Sets what creates the selected transport, in place of its provider. Internal. */
+    public ReplicaBuilder transportFactory(
+            BiFunction<TransportProvider, TransportContext, Transport> creator) {
+        transportFactory = creator;
         return this;
     }
 
@@ -253,21 +262,20 @@ public final class ReplicaBuilder {
             Part<TransportProvider> transports, int protocolVersion) {
         String address = members.member(self).orElseThrow().address();
         return (incarnation, firstEngine) ->
-                transports
-                        .provider()
-                        .create(
-                                new TransportContext(
-                                        new Handshake(
-                                                cluster,
-                                                self,
-                                                incarnation,
-                                                firstEngine,
-                                                protocolVersion,
-                                                transportLimits.payloadBytesMax()),
-                                        address,
-                                        members.members(),
-                                        transportLimits,
-                                        transports.settings()));
+                transportFactory.apply(
+                        transports.provider(),
+                        new TransportContext(
+                                new Handshake(
+                                        cluster,
+                                        self,
+                                        incarnation,
+                                        firstEngine,
+                                        protocolVersion,
+                                        transportLimits.payloadBytesMax()),
+                                address,
+                                members.members(),
+                                transportLimits,
+                                transports.settings()));
     }
 
     static void checkAddresses(NodeId self, List<Member> members, TransportProvider transports) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -238,6 +239,9 @@ public interface ReplicaRuntime {
         default List<Concern> concerns() {
             return List.of();
         }
+
+        /** As {@link Replica#timeSyncs}. */
+        default void timeSyncs(LongConsumer listener) {}
 
         boolean isAsleep();
 

@@ -20,6 +20,7 @@
  *   <li>Operating a group: {@link GroupAdmin}, {@link Membership}, {@link QuorumRule}, {@link
  *       FoundingRule}. Watching it: {@link EngineStatus}, {@link EngineEvent}, {@link NodeStatus},
  *       {@link BackupStatus}, {@link Concern}.
+ *   <li>Comparing engines on your state machine: {@link BenchmarkWorkload}.
  * </ul>
  *
  * <p>The author of a part begins at {@link Provider}, by which parts are found by name, and at

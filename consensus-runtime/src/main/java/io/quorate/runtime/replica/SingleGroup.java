@@ -9,6 +9,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.group.Group;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * A running group that has its storage and its transport to itself.
@@ -45,6 +46,11 @@ record SingleGroup(Group group, OpenParts parts) implements ReplicaRuntime.Group
     @Override
     public List<Concern> concerns() {
         return group.concerns();
+    }
+
+    @Override
+    public void timeSyncs(LongConsumer listener) {
+        group.context().storage().timeSyncs(listener);
     }
 
     @Override
