@@ -45,6 +45,7 @@ class ReleasedApiIT {
                       | runtime\\.restore\\.Backups(\\$.*)?
                       | kv(\\.(client|grpc|thrift|protocol|protocol\\.batch|health|v1|program|state|rocksdb))?\\.[A-Z].*
                       | (admin\\.v1|transport|spring|micrometer)\\..*
+                      | bench\\.Bench
                       | testkit\\.(?!people\\.|skew\\.).*
                     )""");
 

@@ -48,6 +48,7 @@ class SpringIT {
     @Test
     void everyTransferHappensOnceWhileLeadersDieAndEnginesAndMembersChange() throws Exception {
         build();
+        assertJarIsAWorkload();
         BankPods pods = new BankPods();
         assumingThat(NetworkNamespace.isAvailable(), () -> assertStartsAtItsOwnAddress(pods));
         grow(pods);
@@ -116,6 +117,15 @@ class SpringIT {
         maven.add("package");
         assertThat(OutsideProjects.run(directory, "", maven))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
+    private void assertJarIsAWorkload() throws IOException, InterruptedException {
+        String words =
+                "bench --workload boot4/target/bank-1.jar --engines paxos --outstanding 8"
+                        + " --seconds 0.2 --warm-up 0 --rounds 1 --fail-over none";
+        Quorate.Result bench = Quorate.run(directory, words.split(" ", -1));
+        assertThat(bench.exit()).as(bench.err()).isZero();
+        assertThat(bench.out()).contains("The replicas agreed after 1 of 1 cases.");
     }
 
     private void assertStartsAtItsOwnAddress(BankPods pods) throws IOException {

@@ -52,12 +52,12 @@ public final class NamespaceClient implements AutoCloseable {
         endpoints.limitEachCall();
     }
 
-    KvNamespaces calls() {
+    public KvNamespaces calls() {
         return admin.namespaces();
     }
 
     /** The overview that a quorum confirms. */
-    NamespaceOverview overview() {
+    public NamespaceOverview overview() {
         return learn(list(CONFIRMED));
     }
 
@@ -130,7 +130,7 @@ public final class NamespaceClient implements AutoCloseable {
      * @param advice how to go on after the timeout
      * @throws IllegalStateException at the timeout
      */
-    NamespaceOverview await(
+    public NamespaceOverview await(
             Duration timeout, Function<NamespaceOverview, List<String>> pending, String advice)
             throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
@@ -159,7 +159,7 @@ public final class NamespaceClient implements AutoCloseable {
     }
 
     /** Fails if there is none of this name. */
-    static NamespaceStatus find(NamespaceOverview overview, String name) {
+    public static NamespaceStatus find(NamespaceOverview overview, String name) {
         if (name.equals("default")) {
             throw new UsageException(
                     "the namespace default is the cluster itself: use 'quorate cluster' for it");

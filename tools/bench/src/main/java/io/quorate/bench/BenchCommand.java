@@ -9,6 +9,7 @@ import io.quorate.bench.engine.OverloadReport;
 import io.quorate.bench.failover.FailoverCommand;
 import io.quorate.bench.groups.GroupsCommand;
 import io.quorate.bench.server.ServerCommand;
+import io.quorate.bench.setup.SettingOptions;
 import io.quorate.bench.snapshot.SnapshotCommand;
 import io.quorate.bench.switching.SwitchCommand;
 import io.quorate.bench.throughput.ClusterReportText;
@@ -22,12 +23,23 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "bench",
         description = {
-            "Measures clusters of engines, transports and storages side by side, interleaved over"
-                    + " rounds, and reports which differences are larger than the noise.",
-            "State machines return each command as its result; by default, they are proposed at the leader."
+            "Measures clusters of engines, transports, storages and settings side by side,"
+                    + " interleaved over rounds, and says which is better at latency, capacity, bytes"
+                    + " between nodes and the pause of a fail-over.",
+            "Describe your own case with --workload, --rtt, --bandwidth, --sync, --set or --vary;"
+                    + " it then runs over gRPC and with a log on disk. Without these, there is"
+                    + " neither a network nor a disk, and a state machine returns each command."
         },
-        exitCodeList = {"0:measured", "1:an operation or a cluster failed", "2:wrong usage"},
+        exitCodeList = {
+            "0:measured",
+            "1:an operation or a cluster failed, or its replicas differ",
+            "2:wrong usage"
+        },
         footer = {
+            "  quorate bench --workload my-app.jar --rtt 2ms,70ms --sync 1ms --report ab.html",
+            "  quorate bench --sites a,a,b,b,c --rtt a-b=20ms,a-c=70ms,b-c=80ms --bandwidth 1Gbit/s",
+            "  quorate bench --engines paxos --nodes 5 --vary quorum=majority,simple:4,2",
+            "  quorate bench --engines raft --rtt 10ms --reads 90 --vary lease_reads=false,true",
             "  quorate bench --engines raft,paxos --outstanding 64,256",
             "  quorate bench --engines raft --transports inmemory,grpc,thrift --storage memory,wal",
             "  quorate bench --engines raft,raft --rounds 5     (there should be no difference)",
@@ -60,6 +72,7 @@ final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        SettingOptions.refuseVariables(System.getenv());
         if (overload.isSelected()) {
             return run.call(
                     null,
@@ -68,6 +81,9 @@ final class BenchCommand implements Callable<Integer> {
                     OverloadReport::print);
         }
         run.given().refuse("needs --overload", "--plot");
+        if (run.given().has("--workload") || run.given().has("--workload-class")) {
+            run.given().refuse("would have no effect on the commands of a workload", "--sizes");
+        }
         return run.call(
                 "engines",
                 options::check,

@@ -37,8 +37,11 @@ class BenchCommandTest {
                         "--json=" + json);
 
         assertThat(bench.exit()).as(bench.err()).isZero();
-        assertThat(bench.lines().get(0)).startsWith("combination  ").contains("workload");
+        assertThat(bench.lines().get(0))
+                .isEqualTo("One round is too few to compare mock and mock#2.");
         assertThat(bench.out())
+                .contains("2 of 2 warm-ups were NOT flat")
+                .contains("Not modelled: the work of a state machine")
                 .contains("mock/inmemory/memory    128 B, 4 outstanding")
                 .contains("mock/inmemory/memory#2  128 B, 4 outstanding, 50 % reads")
                 .contains("one round is too few to compare");

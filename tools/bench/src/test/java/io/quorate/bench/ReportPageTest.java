@@ -37,8 +37,14 @@ class ReportPageTest {
                 Tab page = browser.open(file.toUri().toString())) {
             page.await("document.body.dataset.shown === 'true'");
             assertThat(page.value("document.querySelector('h2').textContent"))
-                    .isEqualTo("At a glance");
-            assertThat(page.value("document.querySelectorAll('.interval').length")).isEqualTo("1");
+                    .isEqualTo("The answer");
+            assertThat(
+                            page.value(
+                                    "document.querySelectorAll('section:first-child .interval').length"))
+                    .as("latency, p99 and capacity")
+                    .isEqualTo("3");
+            assertThat(page.value("document.querySelector('.caveats').textContent"))
+                    .contains("8 of 8 warm-ups were NOT flat", "Not modelled: ");
             page.show(390, 800, false);
             assertThat(page.value("document.documentElement.scrollWidth")).isEqualTo("390");
             assertThat(page.problems()).isEmpty();

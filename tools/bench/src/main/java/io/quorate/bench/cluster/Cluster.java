@@ -1,6 +1,8 @@
 package io.quorate.bench.cluster;
 
+import io.quorate.api.NodeId;
 import io.quorate.bench.load.Poll;
+import io.quorate.bench.load.Target;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -31,7 +33,8 @@ public final class Cluster<N extends ClusterNode> {
     private final String name;
     private final List<N> nodes;
     private final Duration timeout;
-    private final SyncCount syncs = new SyncCount();
+    private final CounterSum syncs = new CounterSum();
+    private final CounterSum sentBytes = new CounterSum();
 
     /** The name appears in messages, and the timeout limits each wait. */
     public Cluster(String name, List<N> nodes, Duration timeout) {
@@ -76,6 +79,10 @@ public final class Cluster<N extends ClusterNode> {
     /** Waits for a leader. If several nodes claim to lead, returns the one of the highest epoch. */
     public N awaitLeader() throws InterruptedException {
         return Poll.forValue(timeout, this::leader, () -> name + ": no node leads; " + describe());
+    }
+
+    public boolean isLedBy(NodeId node) {
+        return leader().filter(leader -> leader.id().equals(node)).isPresent();
     }
 
     private Optional<N> leader() {
@@ -130,20 +137,21 @@ public final class Cluster<N extends ClusterNode> {
     }
 
     /**
-     * The number of log syncs of all nodes together. Throws if a node does not respond, unless that
-     * node is external.
+     * What all nodes together have done. Throws if a node does not respond, unless that node is
+     * external.
      */
-    public long logSyncs() {
+    public Target.Work work() {
         Map<N, NodeStatus> statuses = statuses();
         for (N node : nodes) {
             NodeStatus status = statuses.get(node);
             if (status != null) {
                 syncs.update(node.id(), status.logSyncs());
+                sentBytes.update(node.id(), status.sentBytes());
             } else if (!node.isExternal()) {
                 throw new IllegalStateException(name + ": node " + node.id() + " does not respond");
             }
         }
-        return syncs.total();
+        return new Target.Work(syncs.total(), sentBytes.total());
     }
 
     /** The CPU time of all nodes and of this process; 0 if the nodes are external. */

@@ -2,6 +2,9 @@ package io.quorate.bench.cluster;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.PeerLink;
+import io.quorate.api.Replica;
+import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
 
 /**
@@ -10,6 +13,7 @@ import io.quorate.kv.v1.StatusReply;
  * @param leading whether the node believes that it is the leader
  * @param decided the highest position that the node knows to be decided
  * @param logSyncs how often the node has synced its log; 0 if the engine does not count that
+ * @param sentBytes what its transport has sent to its peers
  * @param explanation the status in words
  */
 public record NodeStatus(
@@ -18,11 +22,13 @@ public record NodeStatus(
         long decided,
         long applied,
         long logSyncs,
+        long sentBytes,
         String explanation) {
 
     private static final String LOG_SYNCS = "log_syncs";
 
-    public static NodeStatus of(ConsensusEngine engine) {
+    public static NodeStatus of(Replica replica) {
+        ConsensusEngine engine = replica.engine();
         EngineStatus status = engine.status();
         return new NodeStatus(
                 status.leading(),
@@ -30,6 +36,7 @@ public record NodeStatus(
                 status.decided(),
                 status.applied(),
                 engine.counters().getOrDefault(LOG_SYNCS, 0L),
+                replica.links().stream().mapToLong(PeerLink::wireBytes).sum(),
                 engine.explain());
     }
 
@@ -40,6 +47,7 @@ public record NodeStatus(
                 reply.getDecided(),
                 reply.getApplied(),
                 reply.getCountersOrDefault(LOG_SYNCS, 0),
+                reply.getLinksList().stream().mapToLong(LinkStatus::getWireBytes).sum(),
                 "node " + reply.getNode() + " " + reply.getExplanation());
     }
 }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Key-value servers in child JVMs, with their config file and a client that follows the leader. */
 public final class ServerCluster {
@@ -40,16 +41,19 @@ public final class ServerCluster {
     /**
      * Writes the config into a temporary folder in {@code parent}, but starts no node.
      *
+     * @param settings override the config, each as {@code key=value}
      * @param closer closes the clients, kills the nodes and deletes the folder
      * @throws IllegalArgumentException if the config is invalid
      */
-    public ServerCluster(LocalClusterConfig parts, Path parent, Closer closer) throws IOException {
+    public ServerCluster(
+            LocalClusterConfig parts, List<String> settings, Path parent, Closer closer)
+            throws IOException {
         Path folder = TemporaryFolder.create(parent, closer);
         this.closer = closer;
         this.configFile = folder.resolve("quorate.toml");
         this.configs =
                 parts.nodeConfigs(
-                        LocalClusterConfig.read(configFile, parts.toml(folder), List.of()));
+                        LocalClusterConfig.read(configFile, parts.toml(folder), settings));
         List<ServerNode> nodes = new ArrayList<>();
         for (Map.Entry<NodeId, NodeConfig> node : configs.entrySet()) {
             NodeId id = node.getKey();
@@ -58,7 +62,10 @@ public final class ServerCluster {
                             "node " + id,
                             ServerMain.class,
                             jvmOptions(),
-                            List.of(configFile.toString(), id.toString()),
+                            Stream.concat(
+                                            Stream.of(configFile.toString(), id.toString()),
+                                            settings.stream())
+                                    .toList(),
                             folder.resolve("node-" + id + ".log"),
                             closer);
             List<String> address = List.of(node.getValue().clientAddress());

@@ -17,10 +17,15 @@ public final class ServerMain {
 
     private ServerMain() {}
 
-    /** Serves until the parent exits. The arguments are the config file and the node's ID. */
+    /**
+     * Serves until the parent exits. The arguments are the config file, the node's ID, and settings
+     * as {@code key=value}.
+     */
     public static void main(String[] args) throws IOException {
         Logging.bridge();
-        Config config = new ConfigReader().read(Path.of(args[0]), Map.of(), List.of());
+        Config config =
+                new ConfigReader()
+                        .read(Path.of(args[0]), Map.of(), List.of(args).subList(2, args.length));
         Logging.apply(LogConfig.of(config));
         Node node = Node.start(NodeConfigs.of(config, NodeId.parse(args[1])));
         ChildJvm.awaitParentExit();

@@ -96,8 +96,13 @@ public final class BenchmarkRun {
         return GivenOptions.of(command);
     }
 
+    /** Where progress and warnings go. */
+    public PrintWriter err() {
+        return command.commandLine().getErr();
+    }
+
     private void progress(String line) {
-        command.commandLine().getErr().println("bench: " + line);
+        err().println("bench: " + line);
     }
 
     private void write(@Nullable String view, Object report) throws IOException {

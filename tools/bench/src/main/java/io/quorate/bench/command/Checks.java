@@ -4,7 +4,9 @@ import io.quorate.api.Providers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -16,6 +18,10 @@ public final class Checks {
     public static final int NODES_MAX = 9;
 
     private static final int ROUNDS_MAX = 1_000;
+    private static final int SIZE_MAX = 1 << 20;
+    private static final int OUTSTANDING_MAX = 16_384;
+    private static final int RATE_MAX = 1_000_000;
+    private static final long BYTES_IN_FLIGHT_MAX = 64 << 20;
 
     private Checks() {}
 
@@ -51,6 +57,25 @@ public final class Checks {
         require(
                 Set.copyOf(values).size() == values.size(),
                 option + " has a value twice: " + values);
+    }
+
+    /** Checks {@code --sizes}, {@code --outstanding} and {@code --rates}. */
+    public static void loads(List<Integer> sizes, List<Integer> outstanding, List<Integer> rates) {
+        notEmpty("--sizes", sizes);
+        allInRange("--sizes", sizes, 1, SIZE_MAX);
+        allInRange("--outstanding", outstanding, 1, OUTSTANDING_MAX);
+        allInRange("--rates", rates, 1, RATE_MAX);
+        int size = Collections.max(sizes);
+        for (int count : outstanding) {
+            require(
+                    (long) size * count <= BYTES_IN_FLIGHT_MAX,
+                    String.format(
+                            Locale.ROOT,
+                            "--outstanding %d times --sizes %d is more than %d bytes",
+                            count,
+                            size,
+                            BYTES_IN_FLIGHT_MAX));
+        }
     }
 
     /** Checks the length of one measurement. */

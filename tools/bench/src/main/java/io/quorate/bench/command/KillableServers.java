@@ -52,6 +52,7 @@ public final class KillableServers {
             throws IOException {
         return new ServerCluster(
                 new LocalClusterConfig("bench", engine, transport, storage, store, nodes),
+                List.of(),
                 directory,
                 closer);
     }

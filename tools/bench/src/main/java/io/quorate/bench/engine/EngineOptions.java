@@ -1,24 +1,42 @@
 package io.quorate.bench.engine;
 
+import io.quorate.api.Capability;
+import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
+import io.quorate.api.SettingProblem;
 import io.quorate.bench.cluster.TemporaryFolder;
 import io.quorate.bench.command.Checks;
 import io.quorate.bench.command.Durations;
+import io.quorate.bench.setup.Network;
+import io.quorate.bench.setup.NetworkOptions;
+import io.quorate.bench.setup.Section;
 import io.quorate.bench.throughput.ClusterOptions;
 import io.quorate.bench.throughput.Combination;
+import io.quorate.bench.throughput.LeaderFailure;
 import io.quorate.bench.throughput.Workload;
 import io.quorate.bench.throughput.Write;
+import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.GivenOptions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code quorate bench}. */
 public final class EngineOptions extends ClusterOptions {
+
+    private static final String WAL = "wal";
+    private static final int FAIL_OVER_NODES_MIN = 3;
+    private static final long IN_FLIGHT_BYTES = 16 << 20;
+
+    /** About what engine and transport add to a command. */
+    private static final int COMMAND_OVERHEAD_BYTES = 64;
 
     @Option(
             names = "--engines",
@@ -26,28 +44,31 @@ public final class EngineOptions extends ClusterOptions {
             paramLabel = "NAME",
             description =
                     "The engines; one that is named twice is compared with itself (default:"
-                            + " ${DEFAULT-VALUE}).")
-    private List<String> engines = List.of("raft", "paxos", "mock");
+                            + " raft,paxos,mock; for your own case raft,paxos).")
+    private @Nullable List<String> engines;
 
     @Option(
             names = "--transports",
             split = ",",
             paramLabel = "NAME",
-            description = "The transports (default: inmemory; with --processes grpc).")
+            description =
+                    "The transports (default: inmemory; with --processes, and for your own case, grpc).")
     private List<String> transports = List.of();
 
     @Option(
             names = "--storage",
             split = ",",
             paramLabel = "NAME",
-            description = "The storages of the engines' logs (default: ${DEFAULT-VALUE}).")
-    private List<String> storages = List.of("memory");
+            description =
+                    "The storages of the engines' logs (default: memory; for your own case wal).")
+    private @Nullable List<String> storages;
 
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Replicas of each cluster (default: ${DEFAULT-VALUE}).")
-    int nodes = 3;
+            description =
+                    "Replicas of each cluster (default: 3, or as many as --rtt, --sites or --sync name).")
+    private @Nullable Integer nodes;
 
     @Option(
             names = "--processes",
@@ -60,8 +81,9 @@ public final class EngineOptions extends ClusterOptions {
             names = "--outstanding",
             split = ",",
             paramLabel = "N",
-            description = "Closed loops: operations always in flight (default: ${DEFAULT-VALUE}).")
-    private List<Integer> outstanding = List.of(1, 64, 256);
+            description =
+                    "Closed loops: operations always in flight (default: 1,64,256; with --rtt 1,64,1024; fewer if large commands or a thin link would queue).")
+    private @Nullable List<Integer> outstanding;
 
     @Option(
             names = "--reads",
@@ -77,8 +99,36 @@ public final class EngineOptions extends ClusterOptions {
             split = ",",
             paramLabel = "KIND",
             description =
-                    "propose or submit at the leader, or forward: submit at a follower (default: ${DEFAULT-VALUE}).")
-    private List<Write> writes = List.of(Write.PROPOSE);
+                    "propose or submit at the leader, or forward: submit at a follower (default: propose; with --workload submit).")
+    private @Nullable List<Write> writes;
+
+    @Option(
+            names = "--workload",
+            split = "[,:]",
+            splitSynopsisLabel = ":",
+            paramLabel = "PATH",
+            description =
+                    "Your state machine and its commands: the jars, or folders of classes or jars,"
+                            + " with a class that implements io.quorate.api.BenchmarkWorkload.")
+    private List<Path> workloadPath = List.of();
+
+    @Option(
+            names = "--workload-class",
+            paramLabel = "NAME",
+            description = "That class, if there are several.")
+    private @Nullable String workloadClass;
+
+    @Mixin private NetworkOptions links = new NetworkOptions();
+
+    @Option(
+            names = "--fail-over",
+            split = ",",
+            paramLabel = "WHAT",
+            description =
+                    "What of the leader fails at the end of each start, in turn: its process,"
+                            + " whose connections close, or its machine, which falls silent; or none"
+                            + " (default: process,machine, with 3 nodes or more).")
+    private @Nullable List<LeaderFailure> failures;
 
     @Option(
             names = "--warm-up",
@@ -104,15 +154,20 @@ public final class EngineOptions extends ClusterOptions {
                     "Where storages write, in a temporary folder (default: ${DEFAULT-VALUE}).")
     private Path directory = TemporaryFolder.SYSTEM;
 
+    private Network network = Network.NONE;
+    private transient @Nullable UserWorkload userWorkload;
+
     /** Fills in the defaults that depend on other options, and checks all options. */
     public void check() {
+        nodes = nodes();
+        Checks.inRange("--nodes", nodes, 1, Checks.NODES_MAX);
+        Checks.writableFolder("--dir", directory);
+        network = links.check(nodes);
+        checkParts();
+        loadWorkload();
+        writes = writes();
+        outstanding = outstanding();
         warmUpMax = warmUpMax();
-        if (transports.isEmpty()) {
-            transports = List.of(processes ? "grpc" : "inmemory");
-        }
-        Checks.notEmpty("--engines", engines);
-        Checks.nonEmptySet("--transports", transports);
-        Checks.nonEmptySet("--storage", storages);
         Checks.notEmpty("--outstanding", outstanding);
         Checks.notEmpty("--reads", reads);
         Checks.allInRange("--reads", reads, 0, 100);
@@ -120,15 +175,86 @@ public final class EngineOptions extends ClusterOptions {
         Checks.require(
                 nodes > 1 || !writes.contains(Write.FORWARD),
                 "--writes forward needs a follower; raise --nodes");
-        checkLoads(outstanding, nodes);
-        Checks.writableFolder("--dir", directory);
+        checkLoads(outstanding);
+        checkFailures();
+        checkSettings();
+        combinations().forEach(EngineOptions::checkLimitsAndFiles);
+    }
+
+    /** Whether the user has described a case of their own, which should run as in production. */
+    private boolean isOwnCase() {
+        return hasWorkload() || links.isGiven() || settings.isGiven();
+    }
+
+    private boolean hasWorkload() {
+        return !workloadPath.isEmpty() || workloadClass != null;
+    }
+
+    private void checkParts() {
+        engines = engines();
+        storages = storages();
+        if (transports.isEmpty()) {
+            transports = List.of(processes || isOwnCase() ? "grpc" : "inmemory");
+        }
+        Checks.notEmpty("--engines", engines);
+        Checks.nonEmptySet("--transports", transports);
+        Checks.nonEmptySet("--storage", storages);
         engines.forEach(Providers.engines()::named);
         storages.forEach(Providers.storages()::named);
         for (String name : transports) {
+            boolean hasSockets = Providers.transports().named(name).crossesProcesses();
             Checks.require(
-                    Providers.transports().named(name).crossesProcesses() || !processes,
+                    hasSockets || !processes,
                     "--transports " + name + " does not cross processes, which --processes needs");
+            Checks.require(
+                    hasSockets || !network.hasLinks(),
+                    "--transports "
+                            + name
+                            + " has no connections, which --rtt and --bandwidth need");
         }
+        Checks.require(
+                network.syncs().isEmpty() || storages.equals(List.of(WAL)),
+                "--sync would have no effect on another --storage than " + WAL);
+    }
+
+    private void loadWorkload() {
+        if (hasWorkload()) {
+            try {
+                UserWorkload found = UserWorkload.find(workloadPath, workloadClass);
+                userWorkload = found;
+                workloadClass = found.className();
+                sizes = List.of(found.meanCommandBytes(directory));
+            } catch (IOException | IllegalStateException e) {
+                throw new IllegalArgumentException(CommandRunner.message(e), e);
+            }
+        }
+    }
+
+    private void checkFailures() {
+        if (failures == null) {
+            failures =
+                    nodes() < FAIL_OVER_NODES_MIN
+                            ? List.of(LeaderFailure.NONE)
+                            : List.of(LeaderFailure.PROCESS, LeaderFailure.MACHINE);
+        }
+        Checks.nonEmptySet("--fail-over", failures);
+        boolean hasNone = failures.contains(LeaderFailure.NONE);
+        Checks.require(!hasNone || failures.size() == 1, "--fail-over none goes with no other");
+        Checks.require(
+                hasNone || nodes() >= FAIL_OVER_NODES_MIN,
+                "--fail-over needs " + FAIL_OVER_NODES_MIN + " nodes or more");
+    }
+
+    private static void checkLimitsAndFiles(Combination parts) {
+        ReplicaConfig.limitsOf(parts);
+        Section transport = Section.ofTransport(parts.transport());
+        SettingProblem.refuse(
+                Providers.transports()
+                        .named(parts.transport())
+                        .fileProblems(
+                                transport.settingsOf(parts.variant().settings()),
+                                ReplicaConfig.CERTIFIED_CLUSTER,
+                                NodeId.of(1)));
     }
 
     /**
@@ -140,9 +266,13 @@ public final class EngineOptions extends ClusterOptions {
                 "--outstanding",
                 "--rates",
                 "--reads",
-                "--confidence");
+                "--confidence",
+                "--workload",
+                "--workload-class",
+                "--fail-over");
+        failures = List.of(LeaderFailure.NONE);
         outstanding = List.of(OverloadBenchmark.WARM_UP_OUTSTANDING);
-        if (!given.has("--writes")) {
+        if (writes == null) {
             writes = List.of(Write.SUBMIT);
         }
         Checks.require(
@@ -150,9 +280,102 @@ public final class EngineOptions extends ClusterOptions {
         check();
     }
 
+    private List<String> engines() {
+        if (engines != null) {
+            return engines;
+        }
+        return isOwnCase() ? List.of("raft", "paxos") : List.of("raft", "paxos", "mock");
+    }
+
+    private List<String> storages() {
+        return storages != null ? storages : List.of(isOwnCase() ? WAL : "memory");
+    }
+
+    private List<Write> writes() {
+        return writes != null ? writes : List.of(hasWorkload() ? Write.SUBMIT : Write.PROPOSE);
+    }
+
+    /** By default, no more is in flight than a link carries in a second. */
+    private List<Integer> outstanding() {
+        if (outstanding != null) {
+            return outstanding;
+        }
+        if (!isOwnCase()) {
+            return List.of(1, 64, 256);
+        }
+        long perSecond = network.bitsPerSecond() / Byte.SIZE;
+        long bytesMax = perSecond == 0 ? IN_FLIGHT_BYTES : Math.min(perSecond, IN_FLIGHT_BYTES);
+        int size = sizes.stream().max(Integer::compare).orElse(0) + COMMAND_OVERHEAD_BYTES;
+        int countMax = (int) Math.max(1, bytesMax / Math.max(1, size));
+        return Stream.of(1, 64, network.roundTrips().isEmpty() ? 256 : 1_024)
+                .map(count -> Math.min(count, countMax))
+                .distinct()
+                .toList();
+    }
+
     @Override
-    public List<Combination> combinations() {
-        return Combination.all(engines, transports, storages);
+    protected int nodes() {
+        return nodes != null ? nodes : links.nodes();
+    }
+
+    Network network() {
+        return network;
+    }
+
+    @Nullable UserWorkload userWorkload() {
+        return userWorkload;
+    }
+
+    /** Where nodes differ in their links or disks, it matters which one leads. */
+    boolean isLedByFirst(Combination parts) {
+        return links.isGiven() && can(parts, Capability.LEADERSHIP_TRANSFER);
+    }
+
+    private static boolean can(Combination parts, Capability capability) {
+        return Providers.engines().named(parts.engine()).capabilities().contains(capability);
+    }
+
+    @Override
+    protected List<Combination> parts() {
+        return Combination.all(engines(), transports, storages());
+    }
+
+    @Override
+    protected List<Section> sections(Combination parts) {
+        return List.of(
+                Section.ofEngine(parts.engine()),
+                Section.ofTransport(parts.transport()),
+                Section.ofStorage(parts.storage()),
+                Section.ofServer(ReplicaConfig.LIMITS));
+    }
+
+    @Override
+    protected List<String> config(Combination combination) {
+        return EngineAdvice.config(combination, parts());
+    }
+
+    @Override
+    protected List<String> caveats() {
+        return EngineAdvice.caveats(this, parts());
+    }
+
+    @Override
+    public List<LeaderFailure> failures(Combination parts) {
+        return failures == null
+                        || failures.contains(LeaderFailure.NONE)
+                        || !can(parts, Capability.FAIL_OVER)
+                ? List.of()
+                : failures;
+    }
+
+    @Override
+    protected boolean needsAgreement() {
+        return hasWorkload();
+    }
+
+    @Override
+    protected Duration syncMin() {
+        return network.syncs().stream().min(Duration::compareTo).orElse(Duration.ZERO);
     }
 
     @Override
@@ -160,18 +383,18 @@ public final class EngineOptions extends ClusterOptions {
         List<Workload> all = new ArrayList<>();
         for (int size : sizes) {
             for (int percent : reads) {
-                outstanding.forEach(
-                        count -> all.add(Workload.closed(size, count).withReads(percent)));
+                outstanding()
+                        .forEach(count -> all.add(Workload.closed(size, count).withReads(percent)));
                 rates.forEach(rate -> all.add(Workload.open(size, rate).withReads(percent)));
             }
         }
-        return all.stream().flatMap(load -> writes.stream().map(load::by)).toList();
+        return all.stream().flatMap(load -> writes().stream().map(load::by)).toList();
     }
 
     @Override
     public List<Workload> warmUps() {
-        return writes.stream()
-                .map(Workload.closed(sizes.get(0), Collections.max(outstanding))::by)
+        return writes().stream()
+                .map(Workload.closed(sizes.get(0), Collections.max(outstanding()))::by)
                 .toList();
     }
 
@@ -179,7 +402,7 @@ public final class EngineOptions extends ClusterOptions {
     public Duration warmUpMax() {
         return warmUpMax != null
                 ? warmUpMax
-                : Duration.ofSeconds(processes ? 30 : 10).multipliedBy(writes.size());
+                : Duration.ofSeconds(processes ? 30 : 10).multipliedBy(writes().size());
     }
 
     @Override
@@ -199,7 +422,7 @@ public final class EngineOptions extends ClusterOptions {
 
     @Override
     public boolean isDurable() {
-        return storages.stream()
+        return storages().stream()
                 .anyMatch(name -> Providers.storages().named(name).survivesProcess());
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.bench.engine;
 import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
+import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
@@ -11,49 +12,88 @@ import io.quorate.api.Providers;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.Settings;
+import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
+import io.quorate.api.TypedStateMachine;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.bench.cluster.NodeStatus;
+import io.quorate.bench.link.RoutedTransport;
 import io.quorate.bench.load.Outcome;
-import java.nio.file.Path;
+import io.quorate.bench.load.Threads;
+import io.quorate.bench.setup.Section;
+import io.quorate.bench.throughput.Agreement;
+import io.quorate.bench.throughput.Combination;
+import io.quorate.bench.throughput.LeaderFailure;
+import io.quorate.cli.command.CommandRunner;
+import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A replica in this JVM. */
-record LocalReplica(NodeId id, io.quorate.api.Replica replica) implements Replica {
+final class LocalReplica implements Replica {
+
+    private final NodeId id;
+    private final StateMachine machine;
+    private final io.quorate.api.Replica replica;
+    private final ReadMode readMode;
+    private volatile @Nullable RoutedTransport transport;
 
     /** Starts a replica. The closer stops it and deletes its data. */
-    static LocalReplica start(ReplicaConfig config, NodeId id, Closer closer) {
-        StorageProvider storages = Providers.storages().named(config.storage());
-        Path folder = config.directory().resolve("node-" + id);
+    LocalReplica(ReplicaConfig config, Closer closer) throws IOException {
+        Combination parts = config.parts();
+        StorageProvider storages = Providers.storages().named(parts.storage());
         StorageContext context =
                 new StorageContext(
                         new ClusterId(config.cluster()),
-                        id,
-                        config.engine(),
-                        folder,
+                        config.id(),
+                        parts.engine(),
+                        config.path(""),
                         Settings.defaults(storages));
         closer.register(() -> storages.destroy(context));
-        LocalReplica local =
-                new LocalReplica(
-                        id,
-                        io.quorate.api.Replica.builder(
-                                        id, config.members(), folder, config.newStateMachine())
-                                .cluster(config.cluster())
-                                .engine(config.engine())
-                                .transport(config.transport())
-                                .storage(config.storage())
-                                .start());
-        closer.register(local.replica::close);
+        this.id = config.id();
+        this.machine = config.newStateMachine(closer);
+        this.replica = start(config);
+        closer.register(replica::close);
         // Stopping the engine first skips the transfer of leadership, which a benchmark does not
         // need.
-        closer.register(local.replica.engine()::close);
-        return local;
+        closer.register(replica.engine()::close);
+        this.readMode = parts.variant().readMode();
+        long syncNanos = config.syncNanos();
+        if (syncNanos > 0) {
+            replica.timeSyncs(taken -> Threads.parkUntil(System.nanoTime() + syncNanos - taken));
+        }
+    }
+
+    private io.quorate.api.Replica start(ReplicaConfig config) {
+        Combination parts = config.parts();
+        return io.quorate.api.Replica.builder(id, config.members(), config.path(""), machine)
+                .cluster(config.cluster())
+                .engine(parts.engine(), config.settingsOf(Section.ofEngine(parts.engine())))
+                .transport(
+                        parts.transport(),
+                        config.settingsOf(Section.ofTransport(parts.transport())))
+                .storage(parts.storage(), config.settingsOf(Section.ofStorage(parts.storage())))
+                .limits(ReplicaConfig.limitsOf(parts))
+                .transportFactory(
+                        (provider, context) -> {
+                            RoutedTransport routed =
+                                    new RoutedTransport(provider, context, config.routes());
+                            transport = routed;
+                            return routed;
+                        })
+                .start();
+    }
+
+    @Override
+    public NodeId id() {
+        return id;
     }
 
     @Override
     public CompletableFuture<NodeStatus> status() {
-        return CompletableFuture.completedFuture(NodeStatus.of(replica.engine()));
+        return CompletableFuture.completedFuture(NodeStatus.of(replica));
     }
 
     @Override
@@ -70,17 +110,67 @@ record LocalReplica(NodeId id, io.quorate.api.Replica replica) implements Replic
                 .whenComplete(
                         (result, failure) ->
                                 outcome.complete(
-                                        failure == null ? Outcome.DONE : outcome(failure)));
+                                        failure == null ? applied(result) : outcome(failure)));
         return outcome;
     }
 
     @Override
     public CompletableFuture<Outcome> read() {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        replica.engine()
-                .read(ReadMode.LINEARIZABLE)
-                .thenAccept(result -> outcome.complete(outcome(result)));
+        replica.engine().read(readMode).thenAccept(result -> outcome.complete(outcome(result)));
         return outcome;
+    }
+
+    @Override
+    public CompletableFuture<Outcome> handOverToFirst() {
+        return replica.engine()
+                .transferLeadership(NodeId.of(1))
+                .handle((done, failure) -> failure == null ? Outcome.DONE : outcome(failure))
+                .toCompletableFuture();
+    }
+
+    @Override
+    public CompletableFuture<Agreement> compareStates(int failed) {
+        return replica.admin()
+                .digest()
+                .handle(
+                        (comparison, failure) ->
+                                failure == null
+                                        ? Agreement.of(
+                                                comparison.members().stream()
+                                                        .filter(
+                                                                each ->
+                                                                        each.node().value()
+                                                                                != failed)
+                                                        .toList())
+                                        : new Agreement(
+                                                Agreement.Verdict.NOT_COMPARED,
+                                                CommandRunner.message(failure)))
+                .toCompletableFuture();
+    }
+
+    @Override
+    public void fail(LeaderFailure failure) {
+        RoutedTransport routed = Objects.requireNonNull(transport);
+        routed.silence();
+        if (failure == LeaderFailure.PROCESS) {
+            routed.close();
+            replica.engine().close();
+        }
+    }
+
+    /** Decodes the result, as an application does. */
+    private Outcome applied(Bytes result) {
+        try {
+            if (machine instanceof TypedStateMachine<?, ?> typed) {
+                typed.decodeResult(result);
+            }
+            return Outcome.DONE;
+        } catch (CommandFailedException e) {
+            return Outcome.REJECTED;
+        } catch (RuntimeException e) {
+            return Outcome.unknown(e.toString());
+        }
     }
 
     static Outcome outcome(Throwable failure) {
@@ -91,9 +181,9 @@ record LocalReplica(NodeId id, io.quorate.api.Replica replica) implements Replic
                 : Outcome.unknown(failure.toString());
     }
 
-    private static Outcome outcome(ProposalResult result) {
-        if (result instanceof ProposalResult.Decided) {
-            return Outcome.DONE;
+    private Outcome outcome(ProposalResult result) {
+        if (result instanceof ProposalResult.Decided decided) {
+            return applied(decided.result());
         }
         return result instanceof ProposalResult.Refused
                 ? Outcome.refused(result.toString())

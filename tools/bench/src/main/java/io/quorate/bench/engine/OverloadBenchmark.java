@@ -1,8 +1,6 @@
 package io.quorate.bench.engine;
 
 import com.google.common.io.Closer;
-import io.quorate.bench.cluster.Cluster;
-import io.quorate.bench.engine.EngineBenchmark.ReplicaTarget;
 import io.quorate.bench.engine.OverloadReport.Step;
 import io.quorate.bench.load.Load;
 import io.quorate.bench.load.Measurement;
@@ -62,9 +60,9 @@ final class OverloadBenchmark {
             throws IOException, InterruptedException {
         String curve = parts + ", " + workload.size() + " B, " + workload.write();
         try (Closer closer = Closer.create()) {
-            Cluster<Replica> cluster =
-                    EngineBenchmark.startCluster(options, parts, applyCost, closer);
-            ReplicaTarget target = new ReplicaTarget(cluster, workload);
+            ReplicaCluster cluster = ReplicaCluster.start(options, parts, applyCost, closer);
+            cluster.placeLeader();
+            ReplicaTarget target = cluster.prepare(workload);
             WarmUp.run(
                     Load.closed(target, workload.outstanding()),
                     WARM_UP_WINDOW,

@@ -7,10 +7,10 @@ import io.quorate.bench.cluster.ChildJvm;
 import io.quorate.bench.cluster.NodeStatus;
 import io.quorate.bench.frame.FrameClient;
 import io.quorate.bench.load.Outcome;
+import io.quorate.bench.throughput.Agreement;
+import io.quorate.bench.throughput.LeaderFailure;
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,19 +21,16 @@ final class RemoteReplica implements Replica {
     private final ChildJvm jvm;
     private final FrameClient client;
 
-    RemoteReplica(ReplicaConfig config, NodeId id, Closer closer) throws IOException {
+    RemoteReplica(ReplicaConfig config, Closer closer) throws IOException {
         int port = UnusedPorts.find(1).get(0);
-        List<String> arguments = new ArrayList<>(List.of(id.toString(), Integer.toString(port)));
-        arguments.addAll(config.arguments());
-        Path log = config.directory().resolve("node-" + id + ".log");
-        this.id = id;
+        this.id = config.id();
         this.jvm =
                 new ChildJvm(
                         "node " + id,
                         ReplicaMain.class,
                         ChildJvm.SHARED_MEMORY,
-                        arguments,
-                        log,
+                        List.of(Integer.toString(port), config.toJson()),
+                        config.path(".log"),
                         closer);
         this.client = new FrameClient("node " + id, port);
     }
@@ -66,6 +63,32 @@ final class RemoteReplica implements Replica {
     @Override
     public CompletableFuture<Outcome> read() {
         return client.send(ReplicaMain.READ, Bytes.EMPTY);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> handOverToFirst() {
+        return sendNow(ReplicaMain.HAND_OVER);
+    }
+
+    @Override
+    public CompletableFuture<Agreement> compareStates(int failed) {
+        return client.ask(
+                ReplicaMain.COMPARE, Bytes.wrap(new byte[] {(byte) failed}), Agreement.class);
+    }
+
+    @Override
+    public void fail(LeaderFailure failure) {
+        if (failure == LeaderFailure.PROCESS) {
+            kill();
+        } else {
+            sendNow(ReplicaMain.FALL_SILENT).join();
+        }
+    }
+
+    private CompletableFuture<Outcome> sendNow(byte kind) {
+        CompletableFuture<Outcome> outcome = client.send(kind, Bytes.EMPTY);
+        client.flush();
+        return outcome;
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.quorate.bench.engine;
 import io.quorate.api.Bytes;
 import io.quorate.bench.cluster.ClusterNode;
 import io.quorate.bench.load.Outcome;
+import io.quorate.bench.throughput.Agreement;
+import io.quorate.bench.throughput.LeaderFailure;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -20,8 +22,24 @@ interface Replica extends ClusterNode {
      */
     CompletableFuture<Outcome> submit(Bytes command);
 
-    /** Requests a linearizable read. Completes when this replica could serve it. */
+    /**
+     * Requests a linearizable read, under a lease if leases are on. Completes when this replica
+     * could serve it.
+     */
     CompletableFuture<Outcome> read();
+
+    /** Asks this replica, which leads, to let node 1 lead. */
+    CompletableFuture<Outcome> handOverToFirst();
+
+    /**
+     * Compares the states of the replicas. The future fails if this one does not respond.
+     *
+     * @param failed the number of a node that is left out, or 0
+     */
+    CompletableFuture<Agreement> compareStates(int failed);
+
+    /** Lets this replica fail. After {@code MACHINE}, it may fail again with {@code PROCESS}. */
+    void fail(LeaderFailure failure);
 
     /**
      * Sends buffered operations. An operation that is begun from the callback of an earlier one is

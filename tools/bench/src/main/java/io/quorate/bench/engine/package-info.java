@@ -3,8 +3,12 @@
  * EngineBenchmark}.
  *
  * <ul>
- *   <li>Replicas: {@code LocalReplica} runs in this JVM, and {@code RemoteReplica} in a child.
+ *   <li>Replicas: {@code LocalReplica} runs in this JVM, and {@code RemoteReplica} in a child. A
+ *       {@code ReplicaCluster} starts them, each from its {@code ReplicaConfig}.
  *   <li>State machines: {@code EchoMachine} costs nothing, and {@code SlowMachine} a fixed time.
+ *       {@code UserWorkload} loads the user's from a {@code WorkloadPath}.
+ *   <li>Loads: {@code ReplicaTarget}, and {@code FailOverLoad} while a leader fails.
+ *   <li>The config and the caveats of the answer: {@code EngineAdvice}.
  *   <li>Beyond the capacity: {@code OverloadBenchmark}, with its options, report and plot.
  * </ul>
  */

@@ -105,8 +105,9 @@ final class GroupWrites {
             }
 
             @Override
-            public long logSyncs() {
-                return cluster.statuses().stream().mapToLong(NodeMain.Status::logSyncs).sum();
+            public Work work() {
+                return new Work(
+                        cluster.statuses().stream().mapToLong(NodeMain.Status::logSyncs).sum(), 0);
             }
         };
     }

@@ -4,10 +4,15 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** The throughput, cost and latencies of a load during one period of time. */
 public record Measurement(
-        double opsPerSecond, double cpuMicrosPerOp, double syncsPerOp, Outcomes outcomes) {
+        double opsPerSecond,
+        double cpuMicrosPerOp,
+        double syncsPerOp,
+        double bytesPerOp,
+        Outcomes outcomes) {
 
     private static final int LEAD_IN_DIVISOR = 4;
     private static final Duration LEAD_IN_MAX = Duration.ofSeconds(1);
@@ -54,33 +59,35 @@ public record Measurement(
             Target target = load.target();
             Outcomes outcomes = load.outcomes();
             sleep(System.nanoTime() + leadIn.toNanos(), 0, outcomes, rule);
-            long cpuBefore = target.cpuNanos();
-            long syncsBefore = target.logSyncs();
+            Progress first =
+                    leadIn.isZero()
+                            ? Progress.now(outcomes)
+                            : Progress.atNextOutcome(load, () -> rule.isMet(outcomes, -1));
             outcomes.startRecording();
-            long doneBefore = outcomes.done();
-            long begin = System.nanoTime();
-            sleep(begin, length.toNanos(), outcomes, rule);
+            long cpuBefore = target.cpuNanos();
+            Target.Work before = target.work();
+            BooleanSupplier isOver = () -> rule.isMet(outcomes, System.nanoTime() - first.nanos());
+            sleep(first.nanos(), length.toNanos(), outcomes, rule);
             Poll.until(
                     Collections.min(List.of(FIRST_OUTCOME_TIMEOUT, target.timeout())),
-                    () ->
-                            hasSucceeded(load, doneBefore)
-                                    || rule.isMet(outcomes, System.nanoTime() - begin),
+                    () -> hasSucceeded(load, first.done()) || isOver.getAsBoolean(),
                     () ->
                             "no operation succeeded; "
                                     + outcomes.failureReasons()
                                     + "; "
                                     + target.describe());
-            long done = outcomes.done() - doneBefore;
-            double opsPerSecond = done * 1e9 / (System.nanoTime() - begin);
+            Progress last = Progress.atNextOutcome(load, isOver);
+            double done = (double) Math.max(1, last.done() - first.done());
             double cpuMicros = (target.cpuNanos() - cpuBefore) / 1e3;
-            double syncs = (double) (target.logSyncs() - syncsBefore);
+            Target.Work after = target.work();
             // Keep recording latencies while the load drains: the operations still in flight may be
             // the slowest.
             load.stop();
             return new Measurement(
-                    opsPerSecond,
-                    cpuMicros / Math.max(1, done),
-                    syncs / Math.max(1, done),
+                    last.perSecondSince(first),
+                    cpuMicros / done,
+                    (after.logSyncs() - before.logSyncs()) / done,
+                    (after.sentBytes() - before.sentBytes()) / done,
                     outcomes);
         }
     }

@@ -10,6 +10,9 @@ public record Outcome(Status status, String message) {
 
     public static final Outcome DONE = new Outcome(Status.DONE, "");
 
+    /** A command that was decided and applied, and that the state machine has rejected. */
+    public static final Outcome REJECTED = new Outcome(Status.DONE, "rejected");
+
     /** What the client knows about the operation's effect. */
     public enum Status {
         /** The operation took effect. */

@@ -21,6 +21,7 @@ public final class Outcomes {
     private static final int REASONS_MAX = 4;
 
     private final LongAdder done = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
     private final LongAdder unknown = new LongAdder();
     private final LongAdder failures = new LongAdder();
     private final Histogram latencies = new AtomicHistogram(LATENCY_NANOS_MAX, 3);
@@ -30,6 +31,9 @@ public final class Outcomes {
     public void add(Outcome outcome, long latencyNanos) {
         if (outcome.isDone()) {
             done.increment();
+            if (outcome.equals(Outcome.REJECTED)) {
+                rejected.increment();
+            }
             if (recording) {
                 latencies.recordValue(Math.max(1, Math.min(LATENCY_NANOS_MAX, latencyNanos)));
             }
@@ -51,6 +55,11 @@ public final class Outcomes {
 
     public long done() {
         return done.sum();
+    }
+
+    /** The share of {@link #done} that the state machine has rejected. */
+    public double rejectedShare() {
+        return (double) rejected.sum() / Math.max(1, done());
     }
 
     public long unknown() {

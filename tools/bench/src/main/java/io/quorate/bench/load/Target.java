@@ -42,9 +42,11 @@ public interface Target {
         return 0;
     }
 
-    /** A count of the syncs of all nodes' logs; 0 if unknown. */
-    default long logSyncs() {
-        return 0;
+    /** Counts of all nodes' log syncs, and of the bytes between them; each is 0 if unknown. */
+    record Work(long logSyncs, long sentBytes) {}
+
+    default Work work() {
+        return new Work(0, 0);
     }
 
     /** The target's state, for error messages. */

@@ -21,6 +21,7 @@ public final class HtmlReport {
                     "parts.js",
                     "plot.js",
                     "glance.js",
+                    "answer.js",
                     "engines.js",
                     "failover.js",
                     "groups.js",

@@ -68,7 +68,7 @@ public final class JsonFile {
         }
     }
 
-    static String text(Object result) {
+    public static String text(Object result) {
         return GSON.toJson(result);
     }
 

@@ -42,6 +42,7 @@ final class KeyValueTargets {
     private final KvClientConfig config;
     private final String columnFamily;
     private final Keys keys;
+    private final ReadMode readMode;
     private final List<KvClient> clients = new ArrayList<>();
     private final Set<Integer> filledSizes = new HashSet<>();
     private final KeysInUse keysInUse = new KeysInUse();
@@ -56,11 +57,13 @@ final class KeyValueTargets {
             KvClientConfig config,
             String columnFamily,
             Keys keys,
+            ReadMode readMode,
             Closer closer) {
         this.cluster = cluster;
         this.config = config;
         this.columnFamily = columnFamily;
         this.keys = keys;
+        this.readMode = readMode;
         new Random(1).nextBytes(noise);
         closer.register(() -> clients.forEach(KvClient::close));
     }
@@ -155,9 +158,7 @@ final class KeyValueTargets {
         protected CompletableFuture<Outcome> read() {
             Bytes key = key(size, nextKey());
             return Outcome.of(
-                    nextClient()
-                            .get(columnFamily, key, ReadMode.LINEARIZABLE)
-                            .thenAccept(this::checkValue));
+                    nextClient().get(columnFamily, key, readMode).thenAccept(this::checkValue));
         }
 
         private void checkValue(Optional<Bytes> value) {

@@ -63,6 +63,7 @@ final class KubernetesOptions {
                 "--dir");
         given.refuse(
                 "does not go with --kubernetes",
+                "--vary",
                 "--operations",
                 "--keys",
                 "--distribution",

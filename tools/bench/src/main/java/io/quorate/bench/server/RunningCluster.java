@@ -2,17 +2,10 @@ package io.quorate.bench.server;
 
 import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
-import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
-import io.quorate.bench.cluster.Cluster;
-import io.quorate.bench.cluster.ClusterNode;
-import io.quorate.bench.cluster.NodeStatus;
 import io.quorate.bench.report.Machine;
 import io.quorate.bench.throughput.ClusterReport;
-import io.quorate.cli.cluster.NodeReplies;
 import io.quorate.cli.command.CommandRunner;
-import io.quorate.cli.command.Endpoints;
-import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.TypedName;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.client.KvClient;
@@ -21,14 +14,8 @@ import io.quorate.kv.client.KvSession;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
@@ -41,23 +28,7 @@ final class RunningCluster {
     private static final String COLUMN_FAMILY_PREFIX = "bench-";
     private static final int PINGS = 20;
 
-    /** The timeout of status requests and of the clean-up; short, because Ctrl-C waits for them. */
-    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(4);
-
-    private record ExternalNode(NodeId id, KvClient client) implements ClusterNode {
-        @Override
-        public CompletableFuture<NodeStatus> status() {
-            return client.status(false).thenApply(NodeStatus::of);
-        }
-
-        @Override
-        public boolean isExternal() {
-            return true;
-        }
-    }
-
     private final KvClientConfig config;
-    private final KvClientConfig shortConfig;
     private final String clusterOptions;
     private final ServerOptions options;
     private final Consumer<String> progress;
@@ -77,13 +48,6 @@ final class RunningCluster {
             ServerOptions options,
             Consumer<String> progress) {
         this.config = config;
-        this.shortConfig =
-                new KvClientConfig(
-                        config.endpoints(),
-                        Collections.min(List.of(config.timeout(), SHORT_TIMEOUT)),
-                        config.followLeader(),
-                        config.protocol(),
-                        config.security());
         this.clusterOptions = clusterOptions;
         this.options = options;
         this.progress = progress;
@@ -96,68 +60,41 @@ final class RunningCluster {
      * @throws IllegalStateException if no node takes part in the cluster
      */
     ClusterReport measure() throws IOException, InterruptedException {
-        Map<String, StatusReply> nodes = findNodes();
-        StatusReply any =
-                nodes.values().stream()
-                        .max(Comparator.comparing(StatusReply::getLeading))
-                        .orElseThrow();
+        ExternalNodes nodes = ExternalNodes.find(config, clusterOptions);
+        int size = nodes.statuses().size();
+        StatusReply any = nodes.foremost();
         if (any.getEngine().isEmpty()) {
             // A standalone node has neither an engine nor a transport.
             options.setParts(any.getMode(), "none", any.getStore(), 1);
         } else {
-            options.setParts(any.getEngine(), any.getTransport(), any.getStore(), nodes.size());
+            options.setParts(any.getEngine(), any.getTransport(), any.getStore(), size);
         }
         Machine machine = Machine.now();
         RisingLoad load;
         try (Closer closer = Closer.create()) {
-            KvClient client = connect(config, closer);
-            KvClient cleaner = connect(shortConfig, closer);
+            KvClient client = ExternalNodes.connect(config, closer);
+            KvClient cleaner =
+                    ExternalNodes.connect(ExternalNodes.withShortTimeout(config), closer);
             closer.register(() -> dropColumnFamily(cleaner));
             createColumnFamily(client);
             // Measure the network's round trips first, since the load would slow them down.
             double networkMicros = (pingNanos(client) + quorumRoundTripNanos(any)) / 1e3;
             KeyValueTargets targets =
                     new KeyValueTargets(
-                            cluster(nodes.keySet(), closer),
+                            nodes.cluster(config, node -> true, closer),
                             config,
                             columnFamily,
                             options.keys,
+                            ReadMode.LINEARIZABLE,
                             closer);
             load = new RisingLoad(options, RisingLoad.Meter.of(targets::prepare), progress);
             conclusions.addAll(
-                    new Verdict(load.run(), nodes.size(), networkMicros, options.latencyMax)
-                            .conclusions());
+                    new Verdict(load.run(), size, networkMicros, options.latencyMax).conclusions());
         }
-        return ClusterReport.of(
-                machine, null, options, List.of(), load.samples(), load.breakdowns(), conclusions);
-    }
-
-    /** The statuses of the nodes that respond, by address. */
-    private Map<String, StatusReply> findNodes() {
-        NodeReplies found = NodeReplies.ask(config, false);
-        if (found.replies().isEmpty()) {
-            throw Failure.nobodyAnswers();
-        }
-        if (!found.isAnyUp()) {
-            throw new IllegalStateException(
-                    TypedName.in("no node takes part: see 'quorate status" + clusterOptions + "'"));
-        }
-        return found.replies();
-    }
-
-    private Cluster<ExternalNode> cluster(Set<String> addresses, Closer closer) {
-        List<ExternalNode> nodes = new ArrayList<>();
-        for (String address : addresses) {
-            KvClient client = connect(shortConfig.onlyAt(address), closer);
-            nodes.add(new ExternalNode(NodeId.of(nodes.size() + 1), client));
-        }
-        return new Cluster<>("the running cluster", nodes, config.timeout());
-    }
-
-    private static KvClient connect(KvClientConfig config, Closer closer) {
-        KvClient client = Endpoints.create(config);
-        closer.register(client::close);
-        return client;
+        ClusterReport.Observations seen = new ClusterReport.Observations();
+        seen.samples().addAll(load.samples());
+        seen.breakdowns().addAll(load.breakdowns());
+        return ClusterReport.of(machine, null, options, seen, conclusions);
     }
 
     private void createColumnFamily(KvClient client) {

@@ -5,11 +5,11 @@ import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.cluster.ServerCluster;
 import io.quorate.bench.cluster.ServerNode;
 import io.quorate.bench.command.BenchmarkRun;
-import io.quorate.bench.command.Checks;
 import io.quorate.bench.throughput.ClusterBenchmark;
 import io.quorate.bench.throughput.ClusterReport;
 import io.quorate.bench.throughput.ClusterReportText;
 import io.quorate.bench.throughput.Combination;
+import io.quorate.bench.throughput.Subject;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -32,7 +33,10 @@ import picocli.CommandLine.Mixin;
                     + " the running cluster that --endpoints or --dir names (variables are"
                     + " ignored), and reports its capacity and its bottleneck. There it writes to a"
                     + " column family of its own, removes it in the end, begins with one operation"
-                    + " at a time, and raises the load only while the cluster keeps up."
+                    + " at a time, and raises the load only while the cluster keeps up.",
+            "With --engines, it compares them on the running cluster instead: in paired rounds, in"
+                    + " scratch namespaces on the same nodes and with the same leader, which it"
+                    + " deletes in the end. That needs the right to administer."
         },
         exitCodeList = {
             "0:measured",
@@ -46,6 +50,7 @@ import picocli.CommandLine.Mixin;
             "  quorate bench server --operations put --sizes 100,10000 --connections 1,50",
             "  quorate bench server --operations mixed --keys 2000000 --distribution zipfian",
             "  quorate bench server --endpoints db1:50051,db2:50051,db3:50051",
+            "  quorate bench server --endpoints db1:50051 --engines raft,paxos --report ab.html",
             "  quorate bench server --dir my-cluster --operations put --rates 1000 --within 20",
             "  quorate bench server --kubernetes",
             "  quorate bench server --kubernetes --etcd-endpoints localhost:2379 --pids 4711"
@@ -53,16 +58,12 @@ import picocli.CommandLine.Mixin;
 public final class ServerCommand implements Callable<Integer>, Endpoints.AskedByNameOnly {
 
     /** The options that do not apply to a running cluster. */
-    private static final List<String> OWN_CLUSTER_OPTIONS =
-            List.of(
-                    "--engines",
-                    "--transports",
-                    "--stores",
-                    "--nodes",
-                    "--rounds",
-                    "--warm-up",
-                    "--confidence",
-                    "--data");
+    private static final String[] OWN_CLUSTER_OPTIONS = {"--transports", "--stores", "--data"};
+
+    /** The options that apply to a running cluster only in a comparison. */
+    private static final String[] COMPARISON_OPTIONS = {
+        "--nodes", "--rounds", "--warm-up", "--confidence"
+    };
 
     @Mixin private ServerOptions options = new ServerOptions();
     @Mixin private KubernetesOptions kubernetes = new KubernetesOptions();
@@ -118,12 +119,22 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
             endpoints.timeout();
             return;
         }
-        for (String option : OWN_CLUSTER_OPTIONS) {
-            Checks.require(
-                    !run.given().has(option),
-                    option + " is for a cluster that this command starts, not for a running one");
+        run.given()
+                .refuse(
+                        "is for a cluster that this command starts, not for a running one",
+                        OWN_CLUSTER_OPTIONS);
+        if (comparesEngines()) {
+            run.given().refuse("does not go with a comparison", "--namespace", "--within");
+            options.checkComparison(endpoints.config().endpoints(), run.given());
+        } else {
+            run.given()
+                    .refuse("needs --engines to compare on a running cluster", COMPARISON_OPTIONS);
+            options.check(endpoints.config().endpoints());
         }
-        options.check(endpoints.config().endpoints());
+    }
+
+    private boolean comparesEngines() {
+        return Stream.of("--engines", "--set", "--vary").anyMatch(run.given()::has);
     }
 
     private ClusterReport measure(Consumer<String> progress)
@@ -136,21 +147,25 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
         try (KvClient client = Endpoints.create(config)) {
             endpoints.requireSameCluster(client);
         }
+        if (comparesEngines()) {
+            return new NamespaceComparison(endpoints, options, progress).measure(run.err());
+        }
         return new RunningCluster(config, endpoints.again(), options, progress).measure();
     }
 
-    private ClusterBenchmark.Subject start(Combination parts, Closer closer)
+    private Subject start(Combination parts, Closer closer)
             throws IOException, InterruptedException {
         ServerCluster servers = options.startCluster(parts, closer);
         Cluster<ServerNode> cluster = servers.cluster();
         KvClientConfig config = servers.clientConfig(endpoints.protocol(), endpoints.timeout());
-        return new ClusterBenchmark.Subject(
+        return Subject.of(
                 cluster,
                 new KeyValueTargets(
                                 cluster,
                                 config,
                                 KvStore.DEFAULT_COLUMN_FAMILY,
                                 options.keys,
+                                parts.variant().readMode(),
                                 closer)
                         ::prepare);
     }

@@ -1,6 +1,8 @@
 package io.quorate.bench.server;
 
 import com.google.common.io.Closer;
+import io.quorate.admin.status.ShellWord;
+import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.cluster.ServerCluster;
@@ -8,6 +10,8 @@ import io.quorate.bench.cluster.ServerNode;
 import io.quorate.bench.cluster.TemporaryFolder;
 import io.quorate.bench.command.Checks;
 import io.quorate.bench.command.Durations;
+import io.quorate.bench.setup.ConfigLines;
+import io.quorate.bench.setup.Section;
 import io.quorate.bench.throughput.ClusterOptions;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.bench.throughput.Workload;
@@ -20,7 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -63,13 +70,23 @@ final class ServerOptions extends ClusterOptions {
     /** The addresses of a running cluster; empty if the benchmark starts its own clusters. */
     private List<String> endpoints = List.of();
 
+    /** Whether the engines are compared in scratch namespaces of the running cluster. */
+    private transient boolean hasScratch;
+
+    /** The replicas of a scratch namespace; 0 for the cluster's default. */
+    private transient int replicas;
+
+    /** Where the scratch namespaces are, in words. */
+    private transient String place = "";
+
     Keys keys = Keys.DEFAULT;
 
     @Option(
             names = "--operations",
             split = ",",
             paramLabel = "NAME",
-            description = "What clients do: put, get, mixed, transaction (default: each of them).")
+            description =
+                    "What clients do: put, get, mixed, transaction (default: each of them; to compare on a running cluster put,get).")
     private List<Operation> operations = List.of(Operation.values());
 
     @Option(
@@ -100,7 +117,7 @@ final class ServerOptions extends ClusterOptions {
             split = ",",
             paramLabel = "N",
             description =
-                    "Closed loops: operations always in flight (default: 1,64; of a running cluster"
+                    "Closed loops: operations always in flight (default: 1,64; for the capacity of a running cluster"
                             + " 1,4,16,64,256; with --rates none).")
     private List<Integer> outstanding = List.of();
 
@@ -117,14 +134,15 @@ final class ServerOptions extends ClusterOptions {
             names = "--engines",
             split = ",",
             paramLabel = "NAME",
-            description = "The engines of the clusters that it starts (default: raft).")
+            description =
+                    "The engines of the clusters that it starts (default: raft), or those to compare on a running one.")
     private List<String> engines = List.of("raft");
 
     @Option(
             names = "--transports",
             split = ",",
             paramLabel = "NAME",
-            description = "Their transports between nodes (default: grpc).")
+            description = "The transports between the nodes that it starts (default: grpc).")
     private List<String> transports = List.of("grpc");
 
     @Option(
@@ -134,8 +152,11 @@ final class ServerOptions extends ClusterOptions {
             description = "Their stores of keys and values (default: rocksdb).")
     private List<String> stores = List.of("rocksdb");
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Their nodes (default: 3).")
-    int nodes = 3;
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Their nodes, or the replicas of a scratch namespace (default: 3).")
+    private int nodes = 3;
 
     @Option(
             names = "--rounds",
@@ -167,9 +188,8 @@ final class ServerOptions extends ClusterOptions {
      */
     void check(List<String> running) {
         endpoints = running;
-        rounds = rounds();
         if (outstanding.isEmpty() && rates.isEmpty()) {
-            outstanding = running.isEmpty() ? OUTSTANDING : OUTSTANDING_RISING;
+            outstanding = isRising() ? OUTSTANDING_RISING : OUTSTANDING;
         }
         Checks.require(keyCount == null || keyCount >= 1, "--keys " + keyCount + " is less than 1");
         keys = new Keys(keyCount == null ? 0 : keyCount, distribution);
@@ -179,7 +199,7 @@ final class ServerOptions extends ClusterOptions {
         Checks.nonEmptySet("--operations", operations);
         Checks.notEmpty("--connections", connections);
         Checks.allInRange("--connections", connections, 1, CONNECTIONS_MAX);
-        checkLoads(outstanding, nodes);
+        checkLoads(outstanding);
         Checks.writableFolder("--data", directory);
         Checks.require(latencyMax.toNanos() > 0, "--within must be more than 0");
         if (running.isEmpty()) {
@@ -187,6 +207,33 @@ final class ServerOptions extends ClusterOptions {
             transports.forEach(Checks::crossesProcesses);
             stores.forEach(KvStoreProvider.all()::named);
         }
+        checkSettings();
+        rounds = rounds();
+    }
+
+    /** As {@link #check}, to compare engines or their settings on a running cluster. */
+    void checkComparison(List<String> running, GivenOptions given) {
+        hasScratch = true;
+        replicas = given.has("--nodes") ? nodes : 0;
+        operations = given.has("--operations") ? operations : List.of(Operation.PUT, Operation.GET);
+        Checks.require(
+                given.has("--engines"), "name the engine of the scratch namespaces with --engines");
+        check(running);
+        Checks.require(
+                combinations().size() > 1,
+                "to compare on a running cluster, name two --engines, or --vary a setting; for its capacity, leave out --engines and --set");
+        Checks.require(
+                replicas <= 5 && (replicas == 0 || replicas % 2 == 1),
+                "--nodes " + nodes + " is not 1, 3 or 5, as a namespace's replicas are");
+    }
+
+    /** Whether the load rises in steps, to find the capacity of a running cluster. */
+    private boolean isRising() {
+        return !endpoints.isEmpty() && !hasScratch;
+    }
+
+    int replicas() {
+        return replicas;
     }
 
     /**
@@ -210,7 +257,11 @@ final class ServerOptions extends ClusterOptions {
         LocalClusterConfig local =
                 new LocalClusterConfig(
                         "bench", parts.engine(), parts.transport(), "wal", parts.storage(), nodes);
-        ServerCluster servers = new ServerCluster(local, directory, closer);
+        List<String> sets =
+                parts.variant().settings().entrySet().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue())
+                        .toList();
+        ServerCluster servers = new ServerCluster(local, sets, directory, closer);
         Cluster<ServerNode> cluster = servers.cluster();
         cluster.start();
         if (!servers.write(0).join().isDone()) {
@@ -225,9 +276,21 @@ final class ServerOptions extends ClusterOptions {
      */
     void setParts(String engine, String transport, String store, int size) {
         engines = List.of(engine);
+        setTransportAndStore(transport, store);
+        nodes = size;
+    }
+
+    void setTransportAndStore(String transport, String store) {
         transports = List.of(transport);
         stores = List.of(store);
-        nodes = size;
+    }
+
+    /** Records where the scratch namespaces are, so that the report says so. */
+    void setPlace(List<Integer> holders, NodeId leader) {
+        nodes = holders.size();
+        place =
+                "Measured in scratch namespaces on the nodes %s, led by node %s."
+                        .formatted(holders, leader);
     }
 
     void describeKeys(Consumer<String> progress) {
@@ -265,11 +328,11 @@ final class ServerOptions extends ClusterOptions {
     }
 
     /**
-     * Two series of put workloads of rising intensity: a closed-loop one and an open-loop one. On a
-     * running cluster, each begins with one operation in flight.
+     * Two series of put workloads of rising intensity: a closed-loop one and an open-loop one. For
+     * the capacity of a running cluster, each begins with one operation in flight.
      */
     private List<List<Workload>> rampsOfPuts(int size) {
-        List<Workload> first = endpoints.isEmpty() ? List.of() : List.of(Workload.closed(size, 1));
+        List<Workload> first = isRising() ? List.of(Workload.closed(size, 1)) : List.of();
         return Stream.of(
                         outstanding.stream()
                                 .sorted()
@@ -282,8 +345,69 @@ final class ServerOptions extends ClusterOptions {
     }
 
     @Override
-    public List<Combination> combinations() {
+    protected List<Combination> parts() {
         return Combination.all(engines, transports, stores);
+    }
+
+    /** A namespace has only the settings of its engine for itself. */
+    @Override
+    protected List<Section> sections(Combination parts) {
+        Section engine = Section.ofEngine(parts.engine());
+        return hasScratch
+                ? List.of(engine)
+                : List.of(
+                        engine,
+                        Section.ofTransport(parts.transport()),
+                        Section.ofStorage("wal"),
+                        Section.of("kv", KvStoreProvider.all().named(parts.storage())),
+                        Section.ofServer("consensus"),
+                        Section.ofServer("kv"));
+    }
+
+    @Override
+    protected List<String> config(Combination chosen) {
+        if (!ConfigLines.isFitForProduction(chosen.engine())) {
+            return List.of();
+        }
+        Map<String, String> given = chosen.variant().settings();
+        Map<String, String> all = new TreeMap<>(given);
+        all.put("consensus.engine", chosen.engine());
+        if (!hasScratch) {
+            all.put("consensus.transport", chosen.transport());
+            all.put("kv.store", chosen.storage());
+        }
+        List<String> lines = new ArrayList<>(ConfigLines.toml(all));
+        lines.add("# for a cluster that has run before:");
+        lines.add(
+                Section.ofEngine(chosen.engine()).valuesOf(given).entrySet().stream()
+                        .map(
+                                each ->
+                                        " --set "
+                                                + ShellWord.of(
+                                                        each.getKey() + "=" + each.getValue()))
+                        .collect(
+                                Collectors.joining(
+                                        "",
+                                        "# quorate cluster switch-engine " + chosen.engine(),
+                                        "")));
+        return lines;
+    }
+
+    @Override
+    protected List<String> caveats() {
+        return hasScratch
+                ? List.of(
+                        place,
+                        "The cluster's other clients share its processors, disks and links, and count in the bytes between nodes.",
+                        "No fail-over was measured, since that would harm them; 'quorate bench --rtt' measures one.")
+                : List.of(
+                        "Not modelled: a network. All servers and their client share this machine's processors and disk.",
+                        "No fail-over was measured; 'quorate bench failover' does that.");
+    }
+
+    @Override
+    protected int nodes() {
+        return nodes;
     }
 
     @Override

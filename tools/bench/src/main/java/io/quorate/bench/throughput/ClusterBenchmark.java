@@ -2,9 +2,8 @@ package io.quorate.bench.throughput;
 
 import com.google.common.io.Closer;
 import io.quorate.api.ConsensusException;
-import io.quorate.bench.cluster.Cluster;
+import io.quorate.api.NodeId;
 import io.quorate.bench.load.Measurement;
-import io.quorate.bench.load.Target;
 import io.quorate.bench.load.WarmUp;
 import io.quorate.bench.report.DiskProbe;
 import io.quorate.bench.report.Machine;
@@ -16,7 +15,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -25,8 +23,8 @@ import java.util.stream.Collectors;
  * <p>If the clusters run in this JVM, each combination first runs once to warm the JVM up. Then
  * every round makes two passes over the combinations, the second in reverse order; a run of a
  * single round makes only one pass. A pass starts each cluster, warms it up, and measures each
- * workload once. So a lucky start or a slow minute of the machine shows up as variance between
- * starts, and not as a difference between combinations.
+ * workload once; then its leader fails. So a lucky start or a slow minute of the machine shows up
+ * as variance between starts, and not as a difference between combinations.
  */
 public final class ClusterBenchmark {
 
@@ -40,9 +38,6 @@ public final class ClusterBenchmark {
     private static final int NEW_JVM_WINDOW = 12;
 
     private static final double ESTIMATED_START_SECONDS = 1;
-
-    /** A started cluster, and the function that prepares it as the target of a workload. */
-    public record Subject(Cluster<?> cluster, Function<Workload, Target> targets) {}
 
     /** Starts the clusters to be measured. */
     public interface Starter {
@@ -58,9 +53,7 @@ public final class ClusterBenchmark {
     private final ClusterOptions options;
     private final Starter starter;
     private final Consumer<String> progress;
-    private final List<ClusterReport.ClusterWarmUp> warmUps = new ArrayList<>();
-    private final List<Sample> samples = new ArrayList<>();
-    private final List<ClusterReport.Breakdown> breakdowns = new ArrayList<>();
+    private final ClusterReport.Observations seen = new ClusterReport.Observations();
 
     public ClusterBenchmark(ClusterOptions options, Starter starter, Consumer<String> progress) {
         this.options = options;
@@ -74,8 +67,13 @@ public final class ClusterBenchmark {
      */
     public ClusterReport run() throws IOException, InterruptedException {
         Machine machine = Machine.now(progress);
-        progress.accept(estimate());
         Double sync = options.isDurable() ? DiskProbe.syncMicros(options.directory()) : null;
+        return ClusterReport.of(machine, sync, options, observe(), List.of());
+    }
+
+    /** As {@link #run}, for a caller that makes the report. */
+    public ClusterReport.Observations observe() throws IOException, InterruptedException {
+        progress.accept(estimate());
         if (options.isInProcess()) {
             for (Combination combination : options.combinations()) {
                 measure(combination, 0, 1, List.of());
@@ -93,7 +91,7 @@ public final class ClusterBenchmark {
                 Collections.reverse(order);
             }
         }
-        return ClusterReport.of(machine, sync, options, warmUps, samples, breakdowns, List.of());
+        return seen;
     }
 
     /** A run of a single round is only a quick check, so it starts each cluster once. */
@@ -121,7 +119,7 @@ public final class ClusterBenchmark {
 
     private void measure(Combination combination, int round, int start, List<Workload> workloads)
             throws IOException, InterruptedException {
-        if (breakdowns.stream().anyMatch(each -> each.combination().equals(combination))) {
+        if (seen.breakdowns().stream().anyMatch(each -> each.combination().equals(combination))) {
             return;
         }
         if (options.isInProcess()) {
@@ -131,18 +129,14 @@ public final class ClusterBenchmark {
         try (Closer closer = Closer.create()) {
             Subject subject = starter.start(combination, closer);
             progress.accept(heading(combination, round, subject.cluster().pids()));
+            subject.placeLeader();
             warmUp(subject, combination, round);
             for (Workload workload : workloads) {
-                Measurement measurement =
-                        Measurement.take(
-                                workload.start(subject.targets()),
-                                options.stretch(),
-                                Measurement.StopRule.NEVER);
-                Sample sample =
-                        Sample.of(
-                                new Sample.Case(combination, workload), round, start, measurement);
-                samples.add(sample);
-                progress.accept("  " + sample.describe());
+                takeSample(subject, new Sample.Case(combination, workload), round, start);
+            }
+            List<LeaderFailure> failures = options.failures(combination);
+            if (!failures.isEmpty()) {
+                failOver(subject, combination, round, failures.get((start - 1) % failures.size()));
             }
         } catch (IllegalStateException | ConsensusException e) {
             if (Thread.interrupted()) {
@@ -152,7 +146,50 @@ public final class ClusterBenchmark {
             }
             String reason = String.valueOf(e.getMessage());
             progress.accept(combination + " is skipped from here on: " + reason);
-            breakdowns.add(new ClusterReport.Breakdown(combination, round, reason));
+            seen.breakdowns().add(new ClusterReport.Breakdown(combination, round, reason));
+        }
+    }
+
+    private void takeSample(Subject subject, Sample.Case measured, int round, int start)
+            throws InterruptedException {
+        subject.placeLeader();
+        NodeId leader = subject.cluster().awaitLeader().id();
+        Measurement measurement =
+                Measurement.take(
+                        measured.workload().start(subject::prepare),
+                        options.stretch(),
+                        Measurement.StopRule.NEVER);
+        Sample sample = Sample.of(measured, round, start, measurement);
+        seen.samples().add(sample);
+        progress.accept("  " + sample.describe());
+        boolean hasMoved = !subject.cluster().awaitLeader().id().equals(leader);
+        check(subject, measured.combination(), round, measured.workload().toString(), hasMoved);
+    }
+
+    /** In round 0, it only warms up the code of a fail-over. */
+    private void failOver(
+            Subject subject, Combination combination, int round, LeaderFailure failure)
+            throws InterruptedException {
+        subject.placeLeader();
+        double pause = subject.failOver(failure);
+        if (round > 0) {
+            seen.failOvers().add(new ClusterReport.FailOver(combination, round, failure, pause));
+            progress.accept(
+                    String.format(
+                            Locale.ROOT, "  %s: pause of %.0f ms", failure.describe(), pause));
+            check(subject, combination, round, failure.describe(), false);
+        }
+    }
+
+    private void check(
+            Subject subject, Combination combination, int round, String after, boolean hasMoved)
+            throws InterruptedException {
+        ClusterReport.Check check =
+                new ClusterReport.Check(
+                        combination, round, after, hasMoved, subject.compareStates().orElse(null));
+        seen.checks().add(check);
+        if (check.has(Agreement.Verdict.DIFFERENT)) {
+            throw new IllegalStateException("its replicas differ");
         }
     }
 
@@ -166,9 +203,9 @@ public final class ClusterBenchmark {
     private void warmUp(Subject subject, Combination combination, int round)
             throws InterruptedException {
         Duration timeout = options.warmUpMax().dividedBy(options.warmUps().size());
-        int window = options.isInProcess() ? WARM_JVM_WINDOW : NEW_JVM_WINDOW;
+        int window = subject.cluster().pids().isEmpty() ? WARM_JVM_WINDOW : NEW_JVM_WINDOW;
         for (Workload workload : options.warmUps()) {
-            WarmUp warmUp = WarmUp.run(workload.start(subject.targets()), window, timeout);
+            WarmUp warmUp = WarmUp.run(workload.start(subject::prepare), window, timeout);
             if (!warmUp.flat()) {
                 progress.accept(
                         new Sample.Case(combination, workload)
@@ -176,9 +213,10 @@ public final class ClusterBenchmark {
                                 + warmUp.millis()
                                 + " ms");
             }
-            warmUps.add(
-                    new ClusterReport.ClusterWarmUp(
-                            combination, round, warmUp.millis(), warmUp.flat()));
+            seen.warmUps()
+                    .add(
+                            new ClusterReport.ClusterWarmUp(
+                                    combination, round, warmUp.millis(), warmUp.flat()));
         }
     }
 }

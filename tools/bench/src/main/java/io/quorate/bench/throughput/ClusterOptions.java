@@ -2,11 +2,13 @@ package io.quorate.bench.throughput;
 
 import io.quorate.bench.command.Checks;
 import io.quorate.bench.command.Durations;
+import io.quorate.bench.setup.Section;
+import io.quorate.bench.setup.SettingOptions;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -15,10 +17,7 @@ import picocli.CommandLine.Option;
  */
 public abstract class ClusterOptions {
 
-    private static final int SIZE_MAX = 1 << 20;
-    private static final int OUTSTANDING_MAX = 16_384;
-    private static final int RATE_MAX = 1_000_000;
-    private static final long BYTES_IN_FLIGHT_MAX = 64 << 20;
+    private static final int COMBINATIONS_MAX = 64;
 
     @Option(
             names = "--sizes",
@@ -49,8 +48,62 @@ public abstract class ClusterOptions {
             description = "The confidence level of the intervals (default: ${DEFAULT-VALUE}).")
     private double confidence = 0.99;
 
+    @Mixin protected SettingOptions settings = new SettingOptions();
+
+    /** The parts of the clusters that are compared, with their default settings. */
+    protected abstract List<Combination> parts();
+
+    /** The settings that can be given to a cluster of these parts. */
+    protected abstract List<Section> sections(Combination parts);
+
+    /** The lines that select a combination; empty if it is not fit for production. */
+    protected abstract List<String> config(Combination combination);
+
+    /** What the run leaves out of the user's case, in sentences. */
+    protected abstract List<String> caveats();
+
+    protected abstract int nodes();
+
+    /** The ways in which the leader of a cluster fails; its starts take them in turn. */
+    public List<LeaderFailure> failures(Combination combination) {
+        return List.of();
+    }
+
+    /** Whether replicas that could not be compared fail the run. */
+    protected boolean needsAgreement() {
+        return false;
+    }
+
+    /** The least time that the user has asked a sync to take; zero for none. */
+    protected Duration syncMin() {
+        return Duration.ZERO;
+    }
+
     /** The clusters that are compared. */
-    public abstract List<Combination> combinations();
+    public final List<Combination> combinations() {
+        return parts().stream()
+                .flatMap(
+                        parts ->
+                                settings.isGiven()
+                                        ? settings.variants(sections(parts), nodes()).stream()
+                                                .map(parts::with)
+                                        : Stream.of(parts))
+                .toList();
+    }
+
+    /**
+     * Checks {@code --set} and {@code --vary}, once the parts and the loads are known to be valid.
+     */
+    protected final void checkSettings() {
+        if (settings.isGiven()) {
+            settings.check(
+                    parts().stream().flatMap(parts -> sections(parts).stream()).toList(),
+                    workloads().stream().anyMatch(load -> load.readPercent() > 0));
+            Checks.require(
+                    combinations().size() <= COMBINATIONS_MAX,
+                    "--vary makes more than " + COMBINATIONS_MAX + " combinations");
+        }
+    }
 
     /** The workloads that are measured on each cluster. */
     public abstract List<Workload> workloads();
@@ -85,23 +138,9 @@ public abstract class ClusterOptions {
      * Checks the shared options, and the values of {@code --outstanding} and {@code --nodes}, which
      * each subclass declares itself.
      */
-    protected final void checkLoads(List<Integer> outstanding, int nodes) {
-        Checks.inRange("--nodes", nodes, 1, Checks.NODES_MAX);
-        Checks.notEmpty("--sizes", sizes);
-        Checks.allInRange("--sizes", sizes, 1, SIZE_MAX);
-        Checks.allInRange("--outstanding", outstanding, 1, OUTSTANDING_MAX);
-        Checks.allInRange("--rates", rates, 1, RATE_MAX);
-        int size = Collections.max(sizes);
-        for (int count : outstanding) {
-            Checks.require(
-                    (long) size * count <= BYTES_IN_FLIGHT_MAX,
-                    String.format(
-                            Locale.ROOT,
-                            "--outstanding %d times --sizes %d is more than %d bytes",
-                            count,
-                            size,
-                            BYTES_IN_FLIGHT_MAX));
-        }
+    protected final void checkLoads(List<Integer> outstanding) {
+        Checks.inRange("--nodes", nodes(), 1, Checks.NODES_MAX);
+        Checks.loads(sizes, outstanding, rates);
         Checks.rounds(stretch, rounds(), confidence);
     }
 }

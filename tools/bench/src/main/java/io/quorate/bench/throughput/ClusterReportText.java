@@ -1,8 +1,18 @@
 package io.quorate.bench.throughput;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import io.quorate.bench.answer.Answer;
+import io.quorate.bench.answer.AnswerText;
 import io.quorate.bench.report.Figures;
+import io.quorate.bench.stats.Median;
 import io.quorate.cli.command.Table;
 import java.io.PrintWriter;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
 
 /** Prints a {@link ClusterReport} for a terminal. */
 public final class ClusterReportText {
@@ -14,7 +24,12 @@ public final class ClusterReportText {
      * ClusterReport#isGood}.
      */
     public static boolean print(ClusterReport report, PrintWriter out) {
+        Answer answer = report.answer();
+        if (answer != null) {
+            AnswerText.print(answer, out);
+        }
         printFigures(report, out);
+        printFailOvers(report, out);
         printFailures(report, out);
         for (ClusterReport.Comparison comparison : report.comparisons()) {
             if (comparison.left().isComparable(comparison.right())) {
@@ -22,11 +37,6 @@ public final class ClusterReportText {
             }
         }
         report.conclusions().forEach(conclusion -> out.println(conclusion.text()));
-        ClusterOptions options = report.options();
-        if (!report.comparisons().isEmpty() || options.rounds() > 1) {
-            out.print(Figures.method(options.rounds(), options.confidence()));
-            out.print(", of combinations that differ in one part. ");
-        }
         Double sync = report.diskSyncMicros();
         out.print(Figures.load(report.machine()));
         out.println(sync == null ? "" : " A sync of 4 KiB takes " + Math.round(sync) + " µs.");
@@ -47,6 +57,7 @@ public final class ClusterReportText {
                         "p99.9 µs",
                         "CPU µs/op",
                         "syncs/op",
+                        "bytes/op",
                         "failed");
         for (ClusterReport.Summary summary : report.summaries()) {
             table.row(
@@ -58,10 +69,37 @@ public final class ClusterReportText {
                     Figures.number(summary.p999Micros()),
                     orDash(summary.cpuMicrosPerOp()),
                     orDash(summary.syncsPerOp()),
+                    orDash(summary.bytesPerOp()),
                     summary.failures());
         }
         table.print(out);
         out.println();
+    }
+
+    private static void printFailOvers(ClusterReport report, PrintWriter out) {
+        if (report.failOvers().isEmpty()) {
+            return;
+        }
+        Table table = new Table("combination", "fail-over after", "pause ms", "longest");
+        report.failOvers().stream()
+                .collect(
+                        groupingBy(
+                                each -> List.of(each.combination(), each.failure().describe()),
+                                LinkedHashMap::new,
+                                mapping(ClusterReport.FailOver::pauseMillis, toList())))
+                .forEach(
+                        (names, pauses) ->
+                                table.row(
+                                        names.get(0),
+                                        names.get(1),
+                                        pause(Median.of(pauses)),
+                                        pause(Collections.max(pauses))));
+        table.print(out);
+        out.println();
+    }
+
+    private static String pause(double millis) {
+        return Double.isInfinite(millis) ? "no end" : Long.toString(Math.round(millis));
     }
 
     private static String orDash(double figure) {

@@ -1,17 +1,27 @@
 package io.quorate.bench.throughput;
 
+import io.quorate.bench.setup.Variant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The names of the engine, transport and storage that a cluster is built from.
+ * The names of the engine, transport and storage that a cluster is built from, and their settings.
  *
  * @param storage the storage of the log; for key-value servers, the store instead
  * @param copy 1, or a higher number if the same parts are measured again to compare them with
  *     themselves
  */
-public record Combination(String engine, String transport, String storage, int copy) {
+public record Combination(
+        String engine, String transport, String storage, int copy, Variant variant) {
+
+    /** Parts with their default settings. */
+    public Combination(String engine, String transport, String storage, int copy) {
+        this(engine, transport, storage, copy, Variant.DEFAULTS);
+    }
 
     /** Each engine with each transport and each storage. */
     public static List<Combination> all(
@@ -28,21 +38,40 @@ public record Combination(String engine, String transport, String storage, int c
         return all;
     }
 
+    Combination with(Variant settings) {
+        return new Combination(engine, transport, storage, copy, settings);
+    }
+
     /**
-     * Whether the two may be compared: they differ only in one of engine, transport and storage, or
-     * they are two measurements of the same parts.
+     * Whether the two may be compared: they differ only in one of engine, transport, storage and
+     * settings, or they are two measurements of the same.
      */
     public boolean isComparable(Combination other) {
         int differences =
                 (engine.equals(other.engine) ? 0 : 1)
                         + (transport.equals(other.transport) ? 0 : 1)
-                        + (storage.equals(other.storage) ? 0 : 1);
+                        + (storage.equals(other.storage) ? 0 : 1)
+                        + (variant.isAlternativeTo(other.variant) ? 1 : 0);
         return differences == 0 || (differences == 1 && copy == other.copy);
+    }
+
+    /** The name without the transport and the storage, if all of these combinations share them. */
+    String nameAmong(List<Combination> all) {
+        return name(
+                Stream.<Function<Combination, String>>of(
+                                Combination::transport, Combination::storage)
+                        .filter(part -> all.stream().map(part).distinct().count() > 1)
+                        .map(part -> "/" + part.apply(this))
+                        .collect(Collectors.joining("", engine, "")));
     }
 
     /** For example {@code raft/grpc/wal}, or {@code raft/grpc/wal#2} for a second copy. */
     @Override
     public String toString() {
-        return engine + "/" + transport + "/" + storage + (copy == 1 ? "" : "#" + copy);
+        return name(engine + "/" + transport + "/" + storage);
+    }
+
+    private String name(String parts) {
+        return variant.labelled(parts + (copy == 1 ? "" : "#" + copy));
     }
 }

@@ -14,6 +14,9 @@ import java.util.Locale;
  *     confirmed
  * @param cpuMicrosPerOp the CPU time of all nodes and of the load generator; 0 if unknown
  * @param syncsPerOp the log syncs of all nodes together; 0 if the engine does not count them
+ * @param bytesPerOp what the nodes' transports have sent to each other, without the overhead of
+ *     HTTP, TLS and TCP; 0 if they do not count that
+ * @param rejectedShare of the successful operations, those that the state machine has rejected
  * @param failures operations that were refused or have an unknown outcome
  * @param why the reasons of the failures, in words
  * @param latencies the distribution of the latencies, for plots
@@ -29,6 +32,8 @@ public record Sample(
         double maxMicros,
         double cpuMicrosPerOp,
         double syncsPerOp,
+        double bytesPerOp,
+        double rejectedShare,
         long failures,
         String why,
         List<LatencyPoint> latencies) {
@@ -60,6 +65,8 @@ public record Sample(
                 measurement.micros(100),
                 measurement.cpuMicrosPerOp(),
                 measurement.syncsPerOp(),
+                measurement.bytesPerOp(),
+                measurement.outcomes().rejectedShare(),
                 measurement.outcomes().failures(),
                 measurement.outcomes().failureReasons(),
                 Arrays.stream(PLOTTED_PERCENTILES)

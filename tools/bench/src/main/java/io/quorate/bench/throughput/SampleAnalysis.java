@@ -30,6 +30,7 @@ record SampleAnalysis(List<Sample> samples, List<Breakdown> breakdowns, double c
                         Median.of(own, Sample::p999Micros),
                         Median.of(own, Sample::cpuMicrosPerOp),
                         Median.of(own, Sample::syncsPerOp),
+                        Median.of(own, Sample::bytesPerOp),
                         own.stream().mapToLong(Sample::failures).sum()));
     }
 
@@ -104,7 +105,13 @@ record SampleAnalysis(List<Sample> samples, List<Breakdown> breakdowns, double c
                         failures, combination, failed.size(), own.size(), failed.get(0).why()));
     }
 
-    private List<Sample> samplesOf(Sample.Case measured) {
+    /** Whether a case was measured in every round, and nothing of it has failed. */
+    boolean isSound(Sample.Case measured) {
+        List<Sample> own = samplesOf(measured);
+        return !own.isEmpty() && failure(measured.combination(), own).isEmpty();
+    }
+
+    List<Sample> samplesOf(Sample.Case measured) {
         return samples.stream().filter(sample -> sample.measured().equals(measured)).toList();
     }
 }

@@ -2,6 +2,8 @@ package io.quorate.bench.throughput;
 
 import io.quorate.bench.load.Load;
 import io.quorate.bench.load.Target;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ public record Workload(
         boolean transactions,
         int connections,
         @Nullable Write write) {
+
+    private static final Comparator<Workload> BY_OUTSTANDING =
+            Comparator.comparingInt(Workload::outstanding);
 
     public static Workload closed(int size, int outstanding) {
         return new Workload(size, outstanding, 0, 0, false, 1, null);
@@ -59,6 +64,31 @@ public record Workload(
     public Workload by(Write kind) {
         return new Workload(
                 size, outstanding, perSecond, readPercent, transactions, connections, kind);
+    }
+
+    /**
+     * Of the closed loops with this closed loop's operations, the one with the fewest in flight.
+     */
+    Workload lightestAmong(List<Workload> all) {
+        return all.stream().filter(this::isAlike).min(BY_OUTSTANDING).orElse(this);
+    }
+
+    /** As {@link #lightestAmong}, with the most in flight. */
+    Workload heaviestAmong(List<Workload> all) {
+        return all.stream().filter(this::isAlike).max(BY_OUTSTANDING).orElse(this);
+    }
+
+    private boolean isAlike(Workload other) {
+        return other.isClosed()
+                && other.equals(
+                        new Workload(
+                                size,
+                                other.outstanding,
+                                0,
+                                readPercent,
+                                transactions,
+                                connections,
+                                write));
     }
 
     /** Prepares a target for this workload, and starts the load on it. */

@@ -44,8 +44,8 @@ public abstract class WorkloadTarget implements Target {
     }
 
     @Override
-    public final long logSyncs() {
-        return cluster.logSyncs();
+    public final Work work() {
+        return cluster.work();
     }
 
     @Override

@@ -3,7 +3,8 @@
 const PARTS = ["engine", "transport", "storage"];
 
 const nameOf = combination => PARTS.map(part => combination[part]).join("/")
-  + (combination.copy === 1 ? "" : `#${combination.copy}`);
+  + (combination.copy === 1 ? "" : `#${combination.copy}`)
+  + (combination.variant.label === "" ? "" : ` ${combination.variant.label}`);
 
 function workloadName(workload) {
   const load = workload.outstanding > 0 ? `${workload.outstanding} outstanding` : `${workload.perSecond}/s`;
@@ -13,19 +14,21 @@ function workloadName(workload) {
 function kindOf(workload) {
   return (workload.connections === 1 ? "" : ` over ${workload.connections} connections`)
     + (workload.readPercent === 0 ? "" : `, ${workload.readPercent} % reads`)
-    + (workload.transactions ? ", transactions" : "");
+    + (workload.transactions ? ", transactions" : "")
+    + (workload.write === null || workload.write === "PROPOSE" ? "" : `, ${workload.write.toLowerCase()}`);
 }
 
 function showEngines(result) {
   const names = [...new Set(result.summaries.map(summary => nameOf(summary.measured.combination)))];
+  if (result.answer !== null) {
+    showAnswer(result.answer);
+  }
   if (result.breakdowns.length > 0) {
     section("Broke down", element("ul", {}, ...result.breakdowns.map(each =>
       element("li", { class: "bad" }, `${nameOf(each.combination)}, in round ${each.round}: ${each.why}`))));
   }
   if (result.conclusions.length > 0) {
-    section("At a glance", ...result.conclusions.map(each => element("p", each.good ? {} : { class: "bad" }, each.text)));
-  } else {
-    showEnginesAtAGlance(result.comparisons.filter(isComparable));
+    section("Conclusions", ...result.conclusions.map(each => element("p", each.good ? {} : { class: "bad" }, each.text)));
   }
   if (result.samples.length === 0) {
     return;
@@ -33,10 +36,15 @@ function showEngines(result) {
   showSaturation(result, names);
   showLatencies(result, names);
   section("Medians of all rounds", table(
-    ["combination", "workload", "operations/s", "p50, ms", "p99, ms", "p99.9, ms", "CPU, µs/op", "syncs/op", "failed"],
+    ["combination", "workload", "operations/s", "p50, ms", "p99, ms", "p99.9, ms", "CPU, µs/op", "syncs/op", "bytes/op", "failed"],
     result.summaries.map(summary => [nameOf(summary.measured.combination), workloadName(summary.measured.workload),
       Math.round(summary.opsPerSecond), summary.p50Micros / 1000, summary.p99Micros / 1000, summary.p999Micros / 1000,
-      summary.cpuMicrosPerOp || null, syncs(summary), summary.failures])));
+      summary.cpuMicrosPerOp || null, syncs(summary), Math.round(summary.bytesPerOp) || null, summary.failures])));
+  showEachLoad(result.comparisons.filter(isComparable));
+  if (result.failOvers.length > 0) {
+    section("Each fail-over", table(["combination", "what failed", "round", "pause, ms (– for no end)"], result.failOvers.map(each =>
+      [nameOf(each.combination), each.failure.toLowerCase(), each.round, each.pauseMillis && Math.round(each.pauseMillis)])));
+  }
 }
 
 // A log in memory reports records as durable without any sync.
@@ -44,29 +52,30 @@ const syncs = summary => summary.measured.combination.storage === "memory" ? nul
 
 // Combinations that differ in at most one part; between others, the cause of a difference is unclear.
 function isComparable({ left, right }) {
-  const parts = PARTS.filter(part => left[part] !== right[part]);
-  return parts.length === 0 || (parts.length === 1 && left.copy === right.copy);
+  const [a, b] = [left.variant.number, right.variant.number];
+  const differences = PARTS.filter(part => left[part] !== right[part]).length + (a > 0 && b > 0 && a !== b ? 1 : 0);
+  return differences === 0 || (differences === 1 && left.copy === right.copy);
 }
 
-function showEnginesAtAGlance(comparisons) {
+function showEachLoad(comparisons) {
+  if (comparisons.length === 0) {
+    return;
+  }
   const failed = comparisons.filter(each => each.throughput === null);
   const rows = comparisons.filter(each => each.throughput !== null).map(each => {
-    const part = PARTS.find(name => each.left[name] !== each.right[name]);
-    const [left, right] = part ? [each.left[part], each.right[part]] : [nameOf(each.left), nameOf(each.right)];
-    const same = part ? PARTS.filter(name => name !== part).map(name => each.left[name]).join("/") + "; " : "";
+    const [left, right] = [nameOf(each.left), nameOf(each.right)];
     const closed = each.workload.outstanding > 0;
     return {
       name: `${left} : ${right}`,
-      note: `${closed ? "operations a second" : "p99"}; ${same}${workloadName(each.workload)}`,
+      note: `${closed ? "operations a second" : "p99"}; ${workloadName(each.workload)}`,
       ratio: closed ? each.throughput : each.p99,
       more: `${left} ${closed ? "does more" : "is slower"}.`,
       less: `${left} ${closed ? "does less" : "is faster"}.`,
     };
   });
-  section("At a glance",
+  section("Each load",
     ...(rows.length === 0 ? [] : [glance(rows)]),
-    ...failed.map(each => element("p", { class: "bad" }, each.verdict)),
-    ...(comparisons.length === 0 ? ["One combination alone: there is nothing to compare it with."] : []));
+    ...failed.map(each => element("p", { class: "bad" }, each.verdict)));
 }
 
 // One figure for each size and share of reads: throughput and latency by the operations in flight.

@@ -24,8 +24,11 @@ function showMachine({ machine, diskSyncMicros }) {
 function showSettings({ machine, options }) {
   const text = value => Array.isArray(value) ? value.join(", ") || "none"
     : typeof value === "boolean" ? value ? "yes" : "no" : String(value);
-  const rows = Object.entries(options).map(([name, value]) =>
-    [name.replace(/([A-Z])/g, " $1").toLowerCase() + (name in UNITS ? `, ${UNITS[name]}` : ""), text(value)]);
+  const isGroup = value => value !== null && typeof value === "object" && !Array.isArray(value);
+  const rows = Object.entries(options).filter(([name]) => name !== "network")
+    .flatMap(([name, value]) => isGroup(value) ? Object.entries(value) : [[name, value]])
+    .map(([name, value]) =>
+      [name.replace(/([A-Z])/g, " $1").toLowerCase() + (name in UNITS ? `, ${UNITS[name]}` : ""), text(value ?? "none")]);
   rows.push(["options of the virtual machine", machine.options || "none"]);
   section("To repeat it", element("code", {}, machine.command), table(["setting", "value"], rows));
 }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.NodeId;
 import org.junit.jupiter.api.Test;
 
-class SyncCountTest {
+class CounterSumTest {
 
     @Test
     void nodesThatAreLostOrStartedAgainDoNotDistortTheCount() {
-        SyncCount count = new SyncCount();
+        CounterSum count = new CounterSum();
         count.update(NodeId.of(1), 1_000);
         count.update(NodeId.of(2), 2_000);
         count.update(NodeId.of(1), 1_010);

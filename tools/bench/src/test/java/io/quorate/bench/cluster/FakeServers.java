@@ -134,7 +134,7 @@ public final class FakeServers implements Closeable {
     private synchronized Optional<NodeStatus> statusOf(NodeId node) {
         long last = own(node).length();
         return running.contains(node.value())
-                ? Optional.of(new NodeStatus(leader == node.value(), epoch, last, last, 0, ""))
+                ? Optional.of(new NodeStatus(leader == node.value(), epoch, last, last, 0, 0, ""))
                 : Optional.empty();
     }
 

@@ -8,6 +8,7 @@ import io.quorate.bench.load.Load;
 import io.quorate.bench.load.Target;
 import io.quorate.cli.local.LocalClusterConfig;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,7 @@ class CounterBenchmarkTest {
             ServerCluster servers =
                     new ServerCluster(
                             new LocalClusterConfig("test", "raft", "grpc", "wal", "rocksdb", 3),
+                            List.of(),
                             directory,
                             closer);
             CounterBenchmark.Result result =

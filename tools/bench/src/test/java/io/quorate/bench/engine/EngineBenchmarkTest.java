@@ -62,7 +62,7 @@ class EngineBenchmarkTest {
                 Arguments.parse(
                         new EngineOptions(),
                         words
-                                + " --sizes=16 --outstanding=4 --warm-up=0 --rounds=1 --dir="
+                                + " --sizes=16 --outstanding=4 --warm-up=0 --fail-over=none --rounds=1 --dir="
                                 + folder);
         options.check();
         return options;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
-import io.quorate.api.NodeId;
 import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.load.Outcome;
+import io.quorate.bench.setup.Network;
 import io.quorate.bench.throughput.Combination;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,12 +26,16 @@ class RemoteReplicaTest {
 
     private Cluster<Replica> cluster(String engine, Closer closer) throws IOException {
         ReplicaConfig config =
-                ReplicaConfig.of(
-                        new Combination(engine, "grpc", "memory", 1), folder, 1, Duration.ZERO);
+                ReplicaConfig.ofCluster(
+                                new Combination(engine, "grpc", "memory", 1),
+                                new ReplicaConfig.Application(null, 0),
+                                1,
+                                Network.NONE,
+                                folder,
+                                closer)
+                        .get(0);
         return new Cluster<>(
-                "test",
-                List.of(new RemoteReplica(config, NodeId.of(1), closer)),
-                Duration.ofSeconds(60));
+                "test", List.of(new RemoteReplica(config, closer)), Duration.ofSeconds(60));
     }
 
     @Test

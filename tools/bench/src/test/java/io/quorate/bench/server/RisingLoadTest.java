@@ -33,7 +33,7 @@ class RisingLoadTest {
             if (workload.outstanding() >= failsFrom) {
                 outcomes.add(Outcome.refused("full"), 0);
             }
-            return new Measurement(1e3 / millis, 0, 0, outcomes);
+            return new Measurement(1e3 / millis, 0, 0, 0, outcomes);
         };
     }
 

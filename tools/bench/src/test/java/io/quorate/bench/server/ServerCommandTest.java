@@ -37,6 +37,7 @@ class ServerCommandTest {
                 bench(
                         "--nodes=1",
                         "--stores=memory",
+                        "--set=heartbeat_interval=50ms",
                         "--outstanding=4",
                         "--rates=50",
                         "--distribution=zipfian",
@@ -157,9 +158,10 @@ class ServerCommandTest {
     @Test
     void wrongOptionsAreNamed() {
         assertRefused(
-                "--engines is for a cluster that this command starts",
-                "--engines=raft",
+                "--stores is for a cluster that this command starts",
+                "--stores=memory",
                 "--endpoints=localhost:1");
+        assertRefused("name two --engines", "--engines=raft", "--endpoints=localhost:1");
         assertRefused("unknown engine 'rift'", "--engines=rift");
         assertRefused("transport 'inmemory' does not cross processes", "--transports=inmemory");
         assertRefused("--connections 0 is not between 1 and 1024", "--connections=0");

@@ -31,6 +31,8 @@ class VerdictTest {
                 4 * micros,
                 0,
                 syncsPerOp,
+                0,
+                0,
                 failures,
                 "the disk is full",
                 List.of());

@@ -30,6 +30,8 @@ class SampleAnalysisTest {
                         4,
                         5,
                         6,
+                        7,
+                        0,
                         failures,
                         failures == 0 ? "nothing failed" : "Unknown",
                         List.of()));

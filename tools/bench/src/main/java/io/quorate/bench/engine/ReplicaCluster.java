@@ -1,0 +1,142 @@
+package io.quorate.bench.engine;
+
+import com.google.common.io.Closer;
+import io.quorate.api.Bytes;
+import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.cluster.TemporaryFolder;
+import io.quorate.bench.load.Outcome;
+import io.quorate.bench.throughput.Agreement;
+import io.quorate.bench.throughput.Combination;
+import io.quorate.bench.throughput.LeaderFailure;
+import io.quorate.bench.throughput.Subject;
+import io.quorate.bench.throughput.Workload;
+import io.quorate.cli.command.CommandRunner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A started cluster of {@link Replica}s, and its commands. */
+final class ReplicaCluster implements Subject {
+
+    private static final Duration IN_PROCESS_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CHILD_JVM_TIMEOUT = Duration.ofSeconds(60);
+    private static final int HAND_OVERS_MAX = 10;
+
+    private final Cluster<Replica> cluster;
+    private final EngineOptions options;
+    private final Combination parts;
+
+    /** For a size, the source of commands. Those of the user have their own sizes. */
+    private final IntFunction<Supplier<Bytes>> commands;
+
+    private @Nullable Replica failed;
+
+    private ReplicaCluster(
+            Cluster<Replica> cluster,
+            EngineOptions options,
+            Combination parts,
+            IntFunction<Supplier<Bytes>> commands) {
+        this.cluster = cluster;
+        this.options = options;
+        this.parts = parts;
+        this.commands = commands;
+    }
+
+    /**
+     * Starts a cluster, which the closer stops and deletes.
+     *
+     * @param applyCost how long a command takes, unless the state machine is the user's
+     */
+    static ReplicaCluster start(
+            EngineOptions options, Combination parts, Duration applyCost, Closer closer)
+            throws IOException, InterruptedException {
+        Path folder = TemporaryFolder.create(options.directory(), closer);
+        UserWorkload workload = options.userWorkload();
+        List<Replica> replicas = new ArrayList<>();
+        for (ReplicaConfig config :
+                ReplicaConfig.ofCluster(
+                        parts,
+                        new ReplicaConfig.Application(workload, applyCost.toNanos()),
+                        options.nodes(),
+                        options.network(),
+                        folder,
+                        closer)) {
+            replicas.add(
+                    options.isInProcess()
+                            ? new LocalReplica(config, closer)
+                            : new RemoteReplica(config, closer));
+        }
+        Duration timeout = options.isInProcess() ? IN_PROCESS_TIMEOUT : CHILD_JVM_TIMEOUT;
+        Cluster<Replica> cluster = new Cluster<>(parts.toString(), replicas, timeout);
+        cluster.start();
+        if (workload == null) {
+            return new ReplicaCluster(cluster, options, parts, ReplicaCluster::zeros);
+        }
+        Supplier<Bytes> own = workload.commands(folder.resolve("encoder"), closer);
+        return new ReplicaCluster(cluster, options, parts, size -> own);
+    }
+
+    private static Supplier<Bytes> zeros(int size) {
+        Bytes command = Bytes.wrap(new byte[size]);
+        return () -> command;
+    }
+
+    @Override
+    public Cluster<Replica> cluster() {
+        return cluster;
+    }
+
+    @Override
+    public ReplicaTarget prepare(Workload workload) {
+        return new ReplicaTarget(cluster, workload, commands.apply(workload.size()));
+    }
+
+    @Override
+    public void placeLeader() throws InterruptedException {
+        if (!options.isLedByFirst(parts)) {
+            return;
+        }
+        String problem = "it loses the lead again";
+        for (int attempt = 0; attempt < HAND_OVERS_MAX; attempt++) {
+            Replica leader = cluster.awaitLeader();
+            if (leader.id().value() == 1) {
+                return;
+            }
+            Outcome outcome = leader.handOverToFirst().join();
+            problem = outcome.isDone() ? problem : outcome.message();
+        }
+        throw new IllegalStateException("node 1 does not take the lead: " + problem);
+    }
+
+    @Override
+    public Optional<Agreement> compareStates() throws InterruptedException {
+        Replica asked =
+                failed == null ? cluster.awaitLeader() : ReplicaTarget.after(failed, cluster);
+        try {
+            return Optional.of(asked.compareStates(failed == null ? 0 : failed.id().value()).get());
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(CommandRunner.message(e), e);
+        }
+    }
+
+    @Override
+    public double failOver(LeaderFailure failure) throws InterruptedException {
+        Replica leader = cluster.awaitLeader();
+        failed = leader;
+        double pause =
+                new FailOverLoad(
+                                ReplicaTarget.after(leader, cluster),
+                                commands.apply(options.workloads().get(0).size()))
+                        .pauseMillis(() -> leader.fail(failure));
+        // Nobody is to wait for its answer any more.
+        leader.fail(LeaderFailure.PROCESS);
+        return pause;
+    }
+}
