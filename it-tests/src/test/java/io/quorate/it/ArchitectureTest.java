@@ -212,6 +212,7 @@ class ArchitectureTest {
                 oursOutside(
                         "io.quorate.simulation..",
                         "io.quorate.api..",
+                        "io.quorate.bench..",
                         "io.quorate.cli..",
                         "io.quorate.server..",
                         "io.quorate.kv",
@@ -232,7 +233,7 @@ class ArchitectureTest {
 
     @Test
     void productKnowsNoBenchmark() {
-        onlyIn("io.quorate.bench..", "io.quorate.bench..");
+        onlyIn("io.quorate.bench..", "io.quorate.bench..", "io.quorate.simulation.compare");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quorate.simulation;
 
 import io.quorate.cli.Subcommand;
+import io.quorate.simulation.compare.CompareCommand;
 
 /** Adds the command {@code quorate compare}. */
 public final class CompareSubcommand implements Subcommand {

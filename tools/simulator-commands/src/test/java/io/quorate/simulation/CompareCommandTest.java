@@ -2,9 +2,19 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.quorate.cli.Main;
+import io.quorate.raft.SimulatedRaft;
+import io.quorate.testkit.race.Contender;
+import io.quorate.testkit.race.Course;
+import io.quorate.testkit.race.Race;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,16 +35,100 @@ class CompareCommandTest {
         Ran ran = run("compare", "--course", "four-nodes", "--times", "1");
         assertThat(ran.exit).isZero();
         assertThat(ran.out.lines()).allMatch(line -> line.length() <= 80);
-        assertThat(ran.out).startsWith("four-nodes").contains("paxos majority", "raft ");
+        assertThat(ran.out).startsWith("four-nodes").contains("paxos ", "raft ");
         assertThat(run("compare", "--course", "four-nodes", "--times", "1").out).isEqualTo(ran.out);
+    }
+
+    private static JsonObject json(String words) {
+        Ran ran = run(("compare --json " + words).split(" ", -1));
+        assertThat(ran.exit).as(ran.err).isZero();
+        return JsonParser.parseString(ran.out).getAsJsonObject();
+    }
+
+    /** A figure of each engine in the n-th course. */
+    private static Map<String, Double> figures(JsonObject report, int course, String name) {
+        Map<String, Double> figures = new TreeMap<>();
+        for (JsonElement each :
+                report.getAsJsonArray("courses")
+                        .get(course)
+                        .getAsJsonObject()
+                        .getAsJsonArray("results")) {
+            JsonObject row = each.getAsJsonObject();
+            figures.put(row.get("engine").getAsString(), row.get(name).getAsDouble());
+        }
+        return figures;
     }
 
     @Test
     void readsFromAQuorumGoOnWhenTheLeaderIsDead() {
-        Ran ran = run("compare", "--course", "reads-without-leader", "--times", "1");
+        Map<String, Double> pauses =
+                figures(json("--course=reads-without-leader --times=1"), 0, "pauseMillis");
+
+        assertThat(pauses.get("paxos, quorum reads")).isLessThan(10);
+        assertThat(pauses.get("raft")).isGreaterThan(400);
+    }
+
+    @Test
+    void onOrderedLinksAWriteTakesOneRoundTripAndOneSync() {
+        JsonObject report = json("--course=fail-over-far --times=1");
+
+        assertThat(figures(report, 0, "p50Millis").values())
+                .hasSize(2)
+                .allSatisfy(millis -> assertThat(millis).isBetween(41.0, 42.5));
+    }
+
+    @Test
+    void commandsThatWaitDuringAnOutageCount() {
+        JsonObject report = json("--course=fail-over-silent --times=1");
+
+        assertThat(figures(report, 0, "p99Millis").values()).allMatch(millis -> millis > 300);
+        assertThat(figures(report, 0, "doneShare").values()).containsOnly(1.0);
+    }
+
+    @Test
+    void ownLinksDisksAndSettingsDecideTheAnswer() {
+        JsonObject report =
+                json(
+                        "--engines=paxos --rtt=10ms,50ms,50ms,50ms --sync=4ms --bandwidth=8Mbit/s"
+                                + " --sizes=2000 --outstanding=1 --times=2"
+                                + " --vary=quorum=majority,simple:4,2");
+
+        // A command occupies its link for 2 ms.
+        assertThat(figures(report, 0, "p50Millis").get("paxos quorum=majority"))
+                .isBetween(56.0, 57.0);
+        assertThat(figures(report, 0, "p50Millis").get("paxos quorum=simple:4,2"))
+                .isBetween(16.0, 17.0);
+        assertThat(report.get("answer").toString())
+                .contains(
+                        "paxos quorum=simple:4,2 is better than paxos quorum=majority at latency (71 % lower)")
+                .contains("quorum = \\\"simple:4,2\\\"");
+    }
+
+    @Test
+    void anEngineBesideItselfShowsNoDifference() {
+        Ran ran =
+                run("compare", "--engines=raft,raft", "--rtt=30ms", "--outstanding=1", "--times=2");
+
         assertThat(ran.out)
-                .containsPattern("paxos majority, quorum reads .* 100\\.0%")
-                .doesNotContainPattern("raft .* 100\\.0%");
+                .startsWith("No difference was seen between raft and raft#2")
+                .doesNotContain("is better");
+    }
+
+    /** The cores of Raft, as another project would bring its own. */
+    @Test
+    void aContenderRunsWithItsOwnSettings() {
+        Contender<?> contender = new SimulatedRaft().contender("majority").orElseThrow();
+        Course course = Course.of(3).lasting(Duration.ofSeconds(1), Duration.ofMillis(10));
+
+        assertThat(Race.run(course, contender, 1).latencyMillis(0.5)).isBetween(3.0, 3.5);
+    }
+
+    @Test
+    void optionsWithoutAnEffectAreRefused() {
+        assertThat(run("compare", "--course=plain", "--rtt=5ms").err)
+                .contains("--course has a network");
+        assertThat(run("compare", "--rtt=5ms", "--set=compression=zstd").err)
+                .contains("compression would have no effect");
     }
 
     @Test

@@ -13,6 +13,7 @@ public final class Finish {
     private long requested;
     private long messages;
     private long bytes;
+    private long nanos;
 
     void requested() {
         requested++;
@@ -36,6 +37,11 @@ public final class Finish {
         gaps.add(nanos);
     }
 
+    /** Records the time from a run's first request to its last result. */
+    void lasted(long runNanos) {
+        nanos += runNanos;
+    }
+
     void sent(int size) {
         messages++;
         bytes += size;
@@ -49,6 +55,7 @@ public final class Finish {
         requested += other.requested;
         messages += other.messages;
         bytes += other.bytes;
+        nanos += other.nanos;
     }
 
     /** The share of all commands or reads that completed. */
@@ -56,9 +63,14 @@ public final class Finish {
         return requested == 0 ? 0 : latencies.size() / (double) requested;
     }
 
+    /** The commands or reads that completed in a second. */
+    public double perSecond() {
+        return nanos == 0 ? 0 : latencies.size() * 1e9 / nanos;
+    }
+
     /**
      * The given quantile of the latency, in milliseconds: the time from a command to its
-     * application on the leader, or from a read to its result.
+     * application on the leader, or from a read to its result. It includes the wait for a leader.
      */
     public double latencyMillis(double quantile) {
         return millis(latencies, quantile);

@@ -1,94 +1,111 @@
 package io.quorate.testkit.race;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
+import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.runtime.Input;
+import io.quorate.api.ProposalResult;
+import io.quorate.api.ReadResult;
 import io.quorate.testkit.race.Course.Happening;
+import io.quorate.testkit.sim.Fleet;
+import io.quorate.testkit.sim.SimOptions;
+import io.quorate.testkit.sim.SimRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.SplittableRandom;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Measures the speed of one engine in one scenario, in virtual time. The network, disks and clients
- * take time, processors take none. Node 1 leads when the first command comes. The same seed gives
- * the same run.
+ * Measures the speed of one engine in one scenario, in virtual time. The nodes run the real host on
+ * ordered links. The network and the disks take time, processors next to none. Node 1 leads when
+ * the first command comes. The same seed gives the same run.
  */
-public final class Race<M> {
+public final class Race {
 
-    /** Time to elect a leader and to settle before the first command. */
-    private static final long WARM_UP_NANOS = 5_000_000_000L;
+    /**
+     * The mean time of a task, of a caller's turn, and of waking a thread. If these took none, all
+     * callers of a closed loop would stay in one batch for ever, and no command would meet a sync
+     * that is under way.
+     */
+    static final long TASK_NANOS = 10_000;
+
+    private static final Duration SETTLING = Duration.ofSeconds(2);
+    private static final long START_NANOS_MAX = 100_000_000;
+    private static final int HAND_OVERS_MAX = 30;
+
+    /** How long requests may still wait after the last one was due. */
+    private static final Duration DRAIN_MAX = Duration.ofSeconds(20);
 
     private static final long READ_EVERY_NANOS = 1_000_000;
 
-    private static final Bytes COMMAND = Bytes.copyOf(new byte[100]);
+    /** A run ends early at these amounts: a fast network would allow millions. */
+    private static final long COMMANDS_MAX = 300_000;
 
-    private record Event(long at, long order, Runnable action) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            return at == other.at ? Long.compare(order, other.order) : Long.compare(at, other.at);
-        }
-    }
+    private static final long COMMAND_BYTES_MAX = 128 << 20;
 
     private final Course course;
-    private final Contender<M> contender;
-    private final long seed;
-    private final SplittableRandom random;
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
-    private final List<Runner<M>> runners = new ArrayList<>();
+    private final Entrant entrant;
+    private final Fleet fleet;
+    private final List<Runner> runners = new ArrayList<>();
     private final Finish finish = new Finish();
-    private long now;
-    private long order;
-    private long commands;
-    private long lastDecided;
-    private long gap;
+    private boolean isMeasuring;
 
-    private Race(Course course, Contender<M> contender, long seed) {
+    private Race(Course course, Entrant entrant, long seed) {
         this.course = course;
-        this.contender = contender;
-        this.seed = seed;
-        this.random = new SplittableRandom(seed);
+        this.entrant = entrant;
+        this.fleet =
+                new Fleet(
+                        SimOptions.DEFAULT
+                                .withFaults(Set.of())
+                                .withNodes(course.nodes(), course.nodes()),
+                        seed,
+                        0);
     }
 
     /** Runs a scenario several times, with the seeds from 1 on. */
     public static <M> Finish run(Course course, Contender<M> contender, int times) {
         Finish sum = new Finish();
         for (long seed = 1; seed <= times; seed++) {
-            sum.add(new Race<>(course, contender, seed).run());
+            sum.add(runOnce(course, Entrant.of(contender), seed));
         }
         return sum;
     }
 
+    /**
+     * Runs a scenario with one seed. Internal.
+     *
+     * @throws IllegalStateException if node 1 does not come to lead, or a node throws
+     */
+    public static Finish runOnce(Course course, Entrant entrant, long seed) {
+        return new Race(course, entrant, seed).run();
+    }
+
     private Finish run() {
-        for (int i = 1; i <= course.nodes(); i++) {
-            Runner<M> runner = new Runner<>(this, i, members(i));
-            runners.add(runner);
-            start(runner);
+        for (int node = 1; node <= course.nodes(); node++) {
+            runners.add(new Runner(this, node, members(node)));
         }
-        runUntil(WARM_UP_NANOS / 2);
-        for (Runner<M> runner : runners) {
-            if (runner.leads()) {
-                runner.take(new Input.TransferRequested<>(++commands, NodeId.of(1)));
-                break;
-            }
-        }
-        runUntil(WARM_UP_NANOS);
-        if (!runners.get(0).leads()) {
-            throw new IllegalStateException(contender.name() + ": node 1 does not lead");
-        }
-        lastDecided = now;
-        long end = now + course.length().toNanos();
+        long bytesPerSecond = course.links().bytesPerSecond();
+        fleet.startOnLinks(
+                runners,
+                course.roundTripNanos(),
+                bytesPerSecond == 0 ? Long.MAX_VALUE : bytesPerSecond,
+                TASK_NANOS);
+        // Real nodes do not tick in step.
+        SimRandom starts = fleet.random("starts");
+        runners.forEach(runner -> fleet.after(starts.between(0, START_NANOS_MAX), runner::start));
+        letFirstLead();
+        isMeasuring = true;
         for (Happening happening : course.happenings()) {
-            after(happening.at().toNanos(), () -> happen(happening));
+            fleet.after(happening.at().toNanos(), () -> happen(happening));
         }
-        propose(end);
-        if (course.readsAt() > 0) {
-            read(end);
-        }
-        runUntil(end);
-        finish.gap(Math.max(gap, now - lastDecided));
+        Callers writers = startWriters(course.readsAt() == 0 ? finish : new Finish());
+        Callers measured = course.readsAt() == 0 ? writers : startReaders();
+        fleet.runUntil(measured::isFinished, course.length().plus(DRAIN_MAX));
+        requireUnbroken();
+        measured.end();
         return finish;
     }
 
@@ -109,126 +126,136 @@ public final class Race<M> {
         return voters;
     }
 
-    private void runUntil(long end) {
-        while (!events.isEmpty() && events.peek().at() <= end) {
-            Event event = events.remove();
-            now = event.at();
-            event.action().run();
-        }
-        now = end;
-    }
-
-    private void after(long nanos, Runnable action) {
-        events.add(new Event(now + nanos, order++, action));
-    }
-
-    private void start(Runner<M> runner) {
-        runner.start();
-        int boot = runner.boot();
-        after(random.nextLong(Course.TICK.toNanos()), () -> tick(runner, boot));
-    }
-
-    private void tick(Runner<M> runner, int boot) {
-        if (runner.runs(boot)) {
-            runner.take(new Input.Tick<>());
-            after(Course.TICK.toNanos(), () -> tick(runner, boot));
-        }
-    }
-
-    private void propose(long end) {
-        if (course.readsAt() == 0) {
-            finish.requested();
-        }
-        for (Runner<M> runner : runners) {
-            if (runner.leads()) {
-                runner.propose(++commands, COMMAND);
-                break;
+    /** Returns once node 1 has led for a while. */
+    private void letFirstLead() {
+        for (int attempt = 0; attempt < HAND_OVERS_MAX; attempt++) {
+            boolean hasLed = isLedByFirst();
+            if (!hasLed) {
+                leadingEngine().ifPresent(engine -> engine.transferLeadership(NodeId.of(1)));
+            }
+            fleet.runUntil(() -> false, SETTLING);
+            requireUnbroken();
+            if (hasLed && isLedByFirst()) {
+                return;
             }
         }
-        if (now + course.commandEvery().toNanos() < end) {
-            after(course.commandEvery().toNanos(), () -> propose(end));
+        throw new IllegalStateException(entrant.name() + ": node 1 does not lead");
+    }
+
+    private boolean isLedByFirst() {
+        return leader().filter(runner -> runner.index() == 0).isPresent();
+    }
+
+    private void requireUnbroken() {
+        if (fleet.isBroken()) {
+            throw new IllegalStateException(
+                    entrant.name() + ": " + fleet.report().failure().orElseThrow());
         }
     }
 
-    private void read(long end) {
-        finish.requested();
-        runners.get(course.readsAt() - 1).read(++commands, contender.reads());
-        if (now + READ_EVERY_NANOS < end) {
-            after(READ_EVERY_NANOS, () -> read(end));
+    /** Of the nodes that believe that they lead, the one of the highest epoch. */
+    private Optional<Runner> leader() {
+        Runner leader = null;
+        long epoch = -1;
+        for (Runner runner : runners) {
+            ConsensusEngine engine = runner.engine();
+            if (engine != null && engine.status().leading() && engine.status().epoch() > epoch) {
+                leader = runner;
+                epoch = engine.status().epoch();
+            }
         }
+        return Optional.ofNullable(leader);
+    }
+
+    private Optional<ConsensusEngine> leadingEngine() {
+        return leader().map(Runner::engine);
+    }
+
+    private Callers startWriters(Finish results) {
+        Course.Load load = course.load();
+        Bytes command = Bytes.wrap(new byte[load.commandBytes()]);
+        Callers writers =
+                new Callers(
+                        fleet,
+                        results,
+                        this::leadingEngine,
+                        engine ->
+                                engine.propose(command)
+                                        .thenApply(ProposalResult.Decided.class::isInstance));
+        long length = course.length().toNanos();
+        long countMax = Math.min(COMMANDS_MAX, COMMAND_BYTES_MAX / Math.max(1, command.size()));
+        if (load.outstanding() > 0) {
+            writers.startClosedLoop(load.outstanding(), length, countMax);
+        } else {
+            // The events of the course must not come after its last command.
+            writers.startOpenLoop(
+                    course.commandEvery().toNanos(),
+                    length,
+                    course.happenings().isEmpty() ? countMax : Long.MAX_VALUE);
+        }
+        return writers;
+    }
+
+    private Callers startReaders() {
+        Callers readers =
+                new Callers(
+                        fleet,
+                        finish,
+                        () -> Optional.ofNullable(runner(course.readsAt()).engine()),
+                        engine ->
+                                engine.read(entrant.reads())
+                                        .thenApply(ReadResult.Ready.class::isInstance));
+        readers.startOpenLoop(READ_EVERY_NANOS, course.length().toNanos(), Long.MAX_VALUE);
+        return readers;
     }
 
     private void happen(Happening happening) {
-        for (int i = 0; i < runners.size(); i++) {
-            Runner<M> runner = runners.get(i);
-            boolean meant = happening.node() == 0 ? runner.leads() : happening.node() == i + 1;
-            if (!meant) {
-                continue;
-            }
-            switch (happening.what()) {
-                case DIES -> runner.die();
-                case STARTS -> start(runner);
-                case REPLACES ->
-                        runner.replace(++commands, voters(course.voters() + 1, course.nodes()));
-            }
+        Optional<Runner> meant =
+                happening.node() == 0 ? leader() : Optional.of(runner(happening.node()));
+        meant.ifPresent(
+                runner -> {
+                    switch (happening.what()) {
+                        case DIES -> runner.die();
+                        case FALLS_SILENT -> runner.fallSilent();
+                        case STARTS -> runner.start();
+                        case REPLACES -> replaceVoters(runner);
+                    }
+                });
+    }
+
+    private void replaceVoters(Runner runner) {
+        ConsensusEngine engine = runner.engine();
+        if (engine != null) {
+            long begin = fleet.now();
+            engine.changeMembership(
+                            new MembershipChange(
+                                    engine.status().membership().version(),
+                                    voters(course.voters() + 1, course.nodes())))
+                    .thenRun(() -> finish.replaced(fleet.now() - begin));
         }
     }
 
     // ---- called by Runner ----
 
-    long now() {
-        return now;
+    Course course() {
+        return course;
     }
 
-    long seed() {
-        return seed;
+    Entrant entrant() {
+        return entrant;
     }
 
-    Contender<M> contender() {
-        return contender;
+    Fleet fleet() {
+        return fleet;
     }
 
-    void afterSync(int number, Runnable done) {
-        Runner<M> runner = runners.get(number - 1);
-        int boot = runner.boot();
-        after(
-                course.syncNanos().get(number - 1),
-                () -> {
-                    if (runner.runs(boot)) {
-                        done.run();
-                    }
-                });
+    Runner runner(int number) {
+        return runners.get(number - 1);
     }
 
-    void transmit(int from, int to, M message) {
-        finish.sent(contender.codec().encode(message).size());
-        if (random.nextDouble() < course.loss()) {
-            return;
+    void onSent(int bytes) {
+        if (isMeasuring) {
+            finish.sent(bytes);
         }
-        long link = Math.max(course.linkNanos().get(from - 1), course.linkNanos().get(to - 1));
-        long delay = link + random.nextLong(link / 10 + 1);
-        after(
-                delay,
-                () -> runners.get(to - 1).take(new Input.Received<>(NodeId.of(from), message)));
-    }
-
-    void decided(long nanos) {
-        if (course.readsAt() == 0) {
-            done(nanos);
-        }
-    }
-
-    void served(long nanos) {
-        done(nanos);
-    }
-
-    void replaced(long nanos) {
-        finish.replaced(nanos);
-    }
-
-    private void done(long nanos) {
-        finish.done(nanos);
-        gap = Math.max(gap, now - lastDecided);
-        lastDecided = now;
     }
 }

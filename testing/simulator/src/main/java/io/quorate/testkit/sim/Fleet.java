@@ -47,6 +47,24 @@ public final class Fleet {
         nemesis.start();
     }
 
+    /**
+     * Connects the machines by ordered links, and injects no fault.
+     *
+     * @param roundTripNanos for each machine, the round trip to each
+     * @param bytesPerSecond what each link carries in each direction
+     * @param taskNanos the mean time of a task on a machine's lanes
+     */
+    public void startOnLinks(
+            List<? extends Computer> all,
+            List<List<Long>> roundTripNanos,
+            long bytesPerSecond,
+            long taskNanos) {
+        machines = all;
+        world.taskNanos = taskNanos;
+        network = SimNetwork.between(world, all);
+        network.useLinks(roundTripNanos, bytesPerSecond);
+    }
+
     /** Injects no more faults, and ends those that last. */
     public void stopFaults() {
         haveFaultsStopped = true;

@@ -24,7 +24,7 @@ final class SimLanes implements Lanes {
         this.process = process;
         this.world = world;
         this.random = random;
-        long task = world.swarm.taskNanos;
+        long task = world.taskNanos;
         loop = new Lane(task);
         apply = new Lane(2 * task);
         storage = new Lane(20 * task);

@@ -1,10 +1,12 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.Channel;
+import io.quorate.api.TransportLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToLongBiFunction;
 
 /**
  * Links as TCP makes them. Each has a delay and a bandwidth, which its two connections share
@@ -15,7 +17,7 @@ import java.util.Locale;
 final class SimLinks {
 
     private static final long MILLI = 1_000_000;
-    private static final long BUFFER_BYTES = 8 << 20;
+    private static final long DRAWN_BUFFER_BYTES = 8 << 20;
     private static final int SEGMENT_BYTES = 16 << 10;
     private static final long KEEPALIVE_TIMEOUT_NANOS = 5_000 * MILLI;
 
@@ -137,33 +139,66 @@ final class SimLinks {
     private final int machines;
     private final long roundTripNanosMax;
     private final long bytesPerSecond;
+    private final long bufferBytes;
     private final List<Link> links = new ArrayList<>();
     private boolean isMeasured = true;
 
-    /** Draws round trips of 0.1 to 600 ms, and a bandwidth of 1 Mbit/s to 1 Gbit/s. */
-    SimLinks(World world, int machines, Ends ends) {
+    /**
+     * @param delayNanos the delay between two machines; asked once, with the lower index first
+     */
+    private SimLinks(
+            World world,
+            int machines,
+            Ends ends,
+            long roundTripNanosMax,
+            ToLongBiFunction<Integer, Integer> delayNanos,
+            long bytesPerSecond,
+            long bufferBytes) {
         this.world = world;
         this.ends = ends;
         this.machines = machines;
-        SimRandom random = world.random.split("links");
-        this.roundTripNanosMax =
-                random.chance(0.5)
-                        ? random.between(50 * MILLI, 600 * MILLI)
-                        : (MILLI / 10) << random.below(10);
-        this.bytesPerSecond = 125_000L << random.below(11);
-        double spread = random.chance(0.5) ? 0 : 0.9;
+        this.roundTripNanosMax = roundTripNanosMax;
+        this.bytesPerSecond = bytesPerSecond;
+        this.bufferBytes = bufferBytes;
         for (int from = 0; from < machines; from++) {
             for (int to = 0; to < machines; to++) {
                 long delay =
-                        to < from
-                                ? link(to, from).delayNanos
-                                : (long)
-                                        (roundTripNanosMax
-                                                * (1 - spread * random.nextDouble())
-                                                / 2);
+                        to < from ? link(to, from).delayNanos : delayNanos.applyAsLong(from, to);
                 links.add(new Link(from, to, delay));
             }
         }
+    }
+
+    /** Draws round trips of 0.1 to 600 ms, and a bandwidth of 1 Mbit/s to 1 Gbit/s. */
+    static SimLinks drawn(World world, int machines, Ends ends) {
+        SimRandom random = world.random.split("links");
+        long roundTripMax =
+                random.chance(0.5)
+                        ? random.between(50 * MILLI, 600 * MILLI)
+                        : (MILLI / 10) << random.below(10);
+        long bytesPerSecond = 125_000L << random.below(11);
+        double spread = random.chance(0.5) ? 0 : 0.9;
+        return new SimLinks(
+                world,
+                machines,
+                ends,
+                roundTripMax,
+                (from, to) -> (long) (roundTripMax * (1 - spread * random.nextDouble()) / 2),
+                bytesPerSecond,
+                DRAWN_BUFFER_BYTES);
+    }
+
+    /** Links with the given round trips and bandwidth, and the queues of a real transport. */
+    static SimLinks given(
+            World world, Ends ends, List<List<Long>> roundTripNanos, long bytesPerSecond) {
+        return new SimLinks(
+                world,
+                roundTripNanos.size(),
+                ends,
+                roundTripNanos.stream().flatMap(List::stream).max(Long::compare).orElseThrow(),
+                (from, to) -> roundTripNanos.get(from).get(to) / 2,
+                bytesPerSecond,
+                TransportLimits.DEFAULT.queueBytesMax());
     }
 
     private Link link(int from, int to) {
@@ -198,7 +233,7 @@ final class SimLinks {
     boolean send(int from, int to, Channel channel, int bytes, Runnable delivery) {
         Link link = link(from, to);
         Connection connection = link.connections.get(channel == Channel.BULK ? 1 : 0);
-        if (world.timeline.now() < link.closedUntil || connection.unsentBytes > BUFFER_BYTES) {
+        if (world.timeline.now() < link.closedUntil || connection.unsentBytes > bufferBytes) {
             return false;
         }
         connection.unsent.add(new Transfer(bytes, delivery));

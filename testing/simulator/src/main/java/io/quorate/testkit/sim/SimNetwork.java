@@ -67,30 +67,35 @@ final class SimNetwork {
      * connections are reset and refused at random.
      */
     void useLinks() {
-        SimLinks links =
-                new SimLinks(
-                        world,
-                        nodes,
-                        new SimLinks.Ends() {
-                            @Override
-                            public boolean isCut(int from, int to) {
-                                return cut[from * nodes + to] || clogged[from] || clogged[to];
-                            }
-
-                            @Override
-                            public long reachableFrom(int machine) {
-                                return receivers[machine].reachableFrom();
-                            }
-
-                            @Override
-                            public void onPeerDown(int machine, int peer) {
-                                receivers[machine].onPeerDown(peer);
-                            }
-                        });
+        SimLinks links = SimLinks.drawn(world, nodes, ends());
         world.links = links;
         if (world.swarm.has(Fault.LOSS)) {
             resetAtRandom(links);
         }
+    }
+
+    /** Replaces the hostile network with these ordered links. */
+    void useLinks(List<List<Long>> roundTripNanos, long bytesPerSecond) {
+        world.links = SimLinks.given(world, ends(), roundTripNanos, bytesPerSecond);
+    }
+
+    private SimLinks.Ends ends() {
+        return new SimLinks.Ends() {
+            @Override
+            public boolean isCut(int from, int to) {
+                return cut[from * nodes + to] || clogged[from] || clogged[to];
+            }
+
+            @Override
+            public long reachableFrom(int machine) {
+                return receivers[machine].reachableFrom();
+            }
+
+            @Override
+            public void onPeerDown(int machine, int peer) {
+                receivers[machine].onPeerDown(peer);
+            }
+        };
     }
 
     /** Resets the connections of a node: to one peer, or to all. */

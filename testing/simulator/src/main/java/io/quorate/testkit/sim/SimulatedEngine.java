@@ -35,7 +35,8 @@ public interface SimulatedEngine extends Provider {
 
     /**
      * The engine as its real provider would create it from the context's settings, for worlds in
-     * which people edit them. Empty if the engine cannot run in such worlds.
+     * which people edit them. {@code quorate compare} prefers it to the {@link #contender}. Empty
+     * if the engine cannot run in such worlds.
      */
     default Optional<EngineSpec<?>> spec(EngineContext context) {
         return Optional.empty();

@@ -28,6 +28,9 @@ final class World {
     /** How long a state machine takes for one command. */
     long commandNanos;
 
+    /** The mean time of a task on a lane. */
+    long taskNanos;
+
     World(SimOptions options, long seed, int traceLines) {
         this(options, seed, traceLines, null);
     }
@@ -35,6 +38,7 @@ final class World {
     World(SimOptions options, long seed, int traceLines, @Nullable SimApplication running) {
         random = new SimRandom(seed);
         swarm = new Swarm(options, random.split("swarm"));
+        taskNanos = swarm.taskNanos;
         timeline = new SimTimeline(random.split("ties"));
         trace = new Trace(timeline, swarm.nodes, traceLines);
         application = running == null ? null : new ApplicationCheck(this, running);

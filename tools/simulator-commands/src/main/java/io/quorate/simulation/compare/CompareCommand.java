@@ -1,48 +1,56 @@
-package io.quorate.simulation;
+package io.quorate.simulation.compare;
 
-import io.quorate.api.Providers;
-import io.quorate.cli.command.Table;
+import io.quorate.bench.answer.Answer;
+import io.quorate.bench.answer.AnswerText;
+import io.quorate.bench.answer.Aspect;
+import io.quorate.bench.command.Checks;
+import io.quorate.bench.report.JsonFile;
+import io.quorate.bench.setup.SettingOptions;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.UsageException;
 import io.quorate.server.log.Logging;
-import io.quorate.testkit.race.Contender;
 import io.quorate.testkit.race.Course;
-import io.quorate.testkit.race.Course.What;
-import io.quorate.testkit.race.Finish;
-import io.quorate.testkit.race.Race;
-import io.quorate.testkit.sim.SimulatedEngine;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code quorate compare}: runs the same scenarios with every engine, in virtual time. */
 @Command(
         name = "compare",
-        description = "Compares engines in virtual time: the same groups, networks and disks.",
+        description = {
+            "Compares engines in virtual time: the same groups, networks and disks.",
+            "Runs the built-in courses, or your own network and load, with the options of 'quorate"
+                    + " bench'. There, round trips take 2ms and syncs 1ms unless you say otherwise."
+        },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  quorate compare", "  quorate compare --course fail-over --times 20"})
-final class CompareCommand implements Callable<Integer> {
+        footer = {
+            "  quorate compare",
+            "  quorate compare --course fail-over --times 20",
+            "  quorate compare --rtt 2ms,70ms --sync 5ms --bandwidth 100Mbit/s --sizes 4096",
+            "  quorate compare --engines paxos --rtt 2ms,70ms,70ms,70ms --vary quorum=majority,simple:4,2"
+        })
+public final class CompareCommand implements Callable<Integer> {
 
     private static final int TIMES_MAX = 10_000;
-    private static final List<String> QUORUMS = List.of("majority", "simple:4,2");
 
-    /** The scenarios, by name. */
-    static final Map<String, Course> COURSES = courses();
+    private static final List<String> CAVEATS =
+            List.of(
+                    "Not modelled: the work of processors, beyond 10 µs for a task or a caller, so neither a state machine nor the capacity that they allow; the overhead of a transport; jitter and TCP's slow start. 'quorate bench' has the first two.",
+                    "Callers are at the leader, and find a new one at once. A request counts from when it was due, also during an outage.",
+                    "A difference counts if its whole interval of 99 % confidence, over the seeds, is more than 2 % from 1; more --times find smaller ones.");
 
     @Option(
             names = "--course",
             paramLabel = "NAME",
-            description = "Only this course (default: all).")
+            description = "Only this built-in course (default: all).")
     private String only = "";
 
     @Option(
@@ -52,119 +60,101 @@ final class CompareCommand implements Callable<Integer> {
             description = "How often each engine runs each course (default ${DEFAULT-VALUE}).")
     private int times;
 
+    @Option(names = "--json", description = "Prints the results as JSON.")
+    private boolean json;
+
+    @Mixin private Entrants entrants = new Entrants();
+    @Mixin private OwnCase own = new OwnCase();
+
     /** Set by picocli. */
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    private static Map<String, Course> courses() {
-        Map<String, Course> courses = new LinkedHashMap<>();
-        courses.put("plain", Course.of(3));
-        courses.put("loss", Course.of(3).losing(0.02));
-        courses.put("slow-leader-disk", Course.of(3).slowDisks(20, 1));
-        courses.put("four-nodes", Course.of(4).far(20, 3, 4));
-        courses.put("slow-three-of-five", Course.of(5).slowDisks(50, 3).far(40, 4, 5));
-        courses.put("fail-over", Course.of(3).then(3_000, What.DIES, 0));
-        courses.put(
-                "far-behind",
-                Course.of(3)
-                        .then(1_000, What.DIES, 3)
-                        .then(6_000, What.STARTS, 3)
-                        .then(6_010, What.DIES, 2));
-        courses.put("replace-all", Course.of(6).voting(3).then(3_000, What.REPLACES, 0));
-        Course far = Course.of(3).far(20, 1, 2, 3).then(1_000, What.DIES, 0);
-        courses.put("fail-over-far", far.lasting(Duration.ofSeconds(3), Duration.ofMillis(1)));
-        courses.put(
-                "fail-over-full-window",
-                far.lasting(Duration.ofSeconds(3), Duration.ofNanos(11_000)));
-        courses.put(
-                "reads-without-leader",
-                Course.of(3)
-                        .reading(3)
-                        .lasting(Duration.ofSeconds(10), Duration.ofSeconds(10))
-                        .then(3_000, What.DIES, 0));
-        courses.put(
-                "reads-and-writes-without-leader",
-                Course.of(3).reading(3).then(3_000, What.DIES, 0));
+    @Override
+    public Integer call() {
+        SettingOptions.refuseVariables(System.getenv());
+        Map<String, Course> courses = UsageException.ifInvalid(this::check);
+        Logging.silence();
+        PrintWriter out = spec.commandLine().getOut();
+        CompareReport report = own.isGiven() ? runOwn(courses) : runBuiltIn(courses, out);
+        if (json) {
+            out.println(JsonFile.text(report));
+        } else {
+            report.print(out);
+        }
+        return ExitCode.DONE;
+    }
+
+    private Map<String, Course> check() {
+        Checks.require(
+                times >= 1 && times <= TIMES_MAX,
+                "--times: " + times + " is not within 1 to " + TIMES_MAX);
+        Checks.require(
+                only.isEmpty() || !own.isGiven(),
+                "--course has a network and a load of its own; leave it out to run yours");
+        Map<String, Course> courses = own.isGiven() ? own.courses() : Courses.all();
+        if (!only.isEmpty()) {
+            Checks.require(
+                    courses.containsKey(only),
+                    "no course '" + only + "'; there are " + courses.keySet());
+            courses.keySet().retainAll(List.of(only));
+        }
+        entrants.check(courses.values());
         return courses;
     }
 
-    @Override
-    public Integer call() {
-        if (times < 1 || times > TIMES_MAX) {
-            throw wrong("--times: " + times + " is not within 1 to " + TIMES_MAX);
-        }
-        if (!only.isEmpty() && !COURSES.containsKey(only)) {
-            throw wrong("no course '" + only + "'; there are " + COURSES.keySet());
-        }
-        Logging.silence();
-        PrintWriter out = spec.commandLine().getOut();
-        COURSES.forEach(
+    /** Prints each course when it has run, since all together take a while. */
+    private CompareReport runBuiltIn(Map<String, Course> courses, PrintWriter out) {
+        List<CourseResult> results = new ArrayList<>();
+        courses.forEach(
                 (name, course) -> {
-                    if (only.isEmpty() || only.equals(name)) {
-                        run(name, course, out);
+                    List<Aspect> aspects =
+                            new ArrayList<>(List.of(Aspect.LATENCY, Aspect.TAIL, Aspect.BYTES));
+                    if (!course.happenings().isEmpty()) {
+                        aspects.add(Aspect.PAUSE);
+                    }
+                    CourseResult result =
+                            CourseResult.of(
+                                    name, course, entrants.in(course, true), times, aspects);
+                    results.add(result);
+                    if (!json) {
+                        if (times > 1) {
+                            AnswerText.printSentences(result.answer(), out);
+                        }
+                        CompareReport.print(result, out);
                     }
                 });
-        out.println(
-                "Times in ms. pause: the longest of a run, as the median of runs; worst: of all.");
-        out.println("bytes and msgs: what the nodes send for each command.");
-        return 0;
+        return new CompareReport(null, results, CAVEATS);
     }
 
-    private ParameterException wrong(String message) {
-        return new ParameterException(spec.commandLine(), message);
+    private CompareReport runOwn(Map<String, Course> courses) {
+        List<Entrants.Entry> entries = entrants.in(courses.values().iterator().next(), false);
+        List<CourseResult> results = new ArrayList<>();
+        courses.forEach(
+                (name, course) ->
+                        results.add(
+                                CourseResult.of(
+                                        name, course, entries, times, aspectsOfOwn(course))));
+        List<String> caveats = new ArrayList<>(CAVEATS);
+        caveats.add(0, "Modelled: " + own.network().describe() + "; node 1 leads.");
+        Answer answer =
+                Answer.of(
+                        entries.stream().map(Entrants.Entry::candidate).toList(),
+                        results.stream()
+                                .flatMap(each -> each.answer().findings().stream())
+                                .toList(),
+                        results.stream()
+                                .flatMap(each -> each.answer().problems().stream())
+                                .toList(),
+                        caveats);
+        return new CompareReport(answer, results, caveats);
     }
 
-    private static List<Contender<?>> contenders(Course course) {
-        List<Contender<?>> contenders = new ArrayList<>();
-        for (SimulatedEngine engine :
-                Providers.load("simulated engine", ServiceLoader.load(SimulatedEngine.class))
-                        .all()) {
-            for (String quorum : QUORUMS) {
-                if (quorum.equals("majority") || course.nodes() == 5) {
-                    engine.contender(quorum).ifPresent(contenders::add);
-                }
-            }
+    private static List<Aspect> aspectsOfOwn(Course course) {
+        if (!course.happenings().isEmpty()) {
+            return List.of(Aspect.PAUSE);
         }
-        if (course.readsAt() > 0) {
-            for (Contender<?> contender : List.copyOf(contenders)) {
-                if (contender.readsQuorums()) {
-                    contenders.add(contender.readingQuorums());
-                }
-            }
-        }
-        return contenders;
-    }
-
-    private void run(String name, Course course, PrintWriter out) {
-        Table table = new Table(name, "p50", "p99", "pause", "worst", "done", "bytes", "msgs");
-        List<String> footnotes = new ArrayList<>();
-        for (Contender<?> contender : contenders(course)) {
-            Finish finish = Race.run(course, contender, times);
-            table.row(
-                    contender.name(),
-                    tenths(finish.latencyMillis(0.5)),
-                    tenths(finish.latencyMillis(0.99)),
-                    Math.round(finish.gapMillis(0.5)),
-                    Math.round(finish.gapMillis(1)),
-                    tenths(100 * finish.doneShare()) + "%",
-                    Math.round(finish.bytesPerCommand()),
-                    tenths(finish.messagesPerCommand()));
-            if (finish.replacements() > 0) {
-                footnotes.add(
-                        String.format(
-                                Locale.ROOT,
-                                "%s: all voters replaced within %.0f ms, at worst %.0f",
-                                contender.name(),
-                                finish.replacementMillis(0.5),
-                                finish.replacementMillis(1)));
-            }
-        }
-        table.print(out);
-        footnotes.forEach(out::println);
-        out.println();
-        out.flush();
-    }
-
-    private static String tenths(double value) {
-        return String.format(Locale.ROOT, "%.1f", value);
+        return course.load().outstanding() > 1
+                ? List.of(Aspect.LATENCY, Aspect.CAPACITY, Aspect.BYTES)
+                : List.of(Aspect.LATENCY, Aspect.TAIL, Aspect.BYTES);
     }
 }
