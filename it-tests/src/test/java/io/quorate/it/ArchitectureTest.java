@@ -214,6 +214,7 @@ class ArchitectureTest {
                         "io.quorate.api..",
                         "io.quorate.bench..",
                         "io.quorate.cli..",
+                        "io.quorate.runtime.host",
                         "io.quorate.server..",
                         "io.quorate.kv",
                         "io.quorate.kv.client..",

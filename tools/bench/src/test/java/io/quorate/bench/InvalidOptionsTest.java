@@ -55,7 +55,9 @@ class InvalidOptionsTest {
             --set=batch_bytes_max=1MiB|batch_bytes_max is a setting of consensus.raft and transport.grpc and consensus.paxos: write the whole key
             --set=priority=5|priority would have no effect: all nodes would have the same; the first node of --rtt leads
             --set=tls_reload=5s|tls_reload would have no effect without tls_certificate
-            --vary=lease_reads=true,false|lease_reads is about reads, but none are measured; add some, as --help shows
+            --vary=lease_reads=true,false|lease_reads is about reads, but this run measures none; 'quorate bench --reads 50' does
+            --reads=9 --set=lease_reads=false --vary=clock_error_percent_max=1,9|clock_error_percent_max would have no effect without lease_reads
+            --fail-over=process,machine --rounds=1|--rounds 1 starts each cluster once, so it takes one --fail-over
             --vary=window=1|--vary needs two values or more, as in KEY=A,B; --set fixes one
             --vary=window=1,2 --vary=kept_slots=1,2,3|each --vary needs the same number of values, since their n-th values go together
             --vary=window=1,1|--vary has the same values twice; to compare a cluster with itself, name its engine twice

@@ -124,6 +124,22 @@ class CompareCommandTest {
     }
 
     @Test
+    void aLoadThatTheLinksCannotCarryFailsTheRun() {
+        Ran ran =
+                run(
+                        "compare",
+                        "--engines=raft",
+                        "--nodes=2",
+                        "--bandwidth=100kbit/s",
+                        "--sizes=1000",
+                        "--rates=100",
+                        "--times=1");
+
+        assertThat(ran.exit).isEqualTo(1);
+        assertThat(ran.out).contains("were LEFT WAITING");
+    }
+
+    @Test
     void optionsWithoutAnEffectAreRefused() {
         assertThat(run("compare", "--course=plain", "--rtt=5ms").err)
                 .contains("--course has a network");

@@ -73,18 +73,32 @@ public record Answer(
     private static List<String> sentences(List<Finding> pair) {
         String left = pair.get(0).left();
         String right = pair.get(0).right();
-        if (pair.stream().noneMatch(Answer::canTell)) {
-            return List.of("One round is too few to compare " + left + " and " + right + ".");
-        }
         List<String> sentences = new ArrayList<>();
+        pair.stream()
+                .filter(each -> each.ratio() == null && each.better() == null)
+                .forEach(
+                        each ->
+                                sentences.add(
+                                        "After "
+                                                + each.condition()
+                                                + ", "
+                                                + each.difference()
+                                                + "."));
+        if (pair.stream().anyMatch(each -> each.ratio() != null && !canTell(each))) {
+            sentences.add("One round is too few to compare " + left + " and " + right + ".");
+        }
         advantages(left, right, pair).ifPresent(sentences::add);
         advantages(right, left, pair).ifPresent(sentences::add);
         List<String> alike =
                 Stream.of(Aspect.values())
-                        .filter(aspect -> about(aspect, pair).anyMatch(Answer::canTell))
+                        .filter(aspect -> about(aspect, pair).findAny().isPresent())
                         .filter(
                                 aspect ->
-                                        about(aspect, pair).allMatch(each -> each.better() == null))
+                                        about(aspect, pair)
+                                                .allMatch(
+                                                        each ->
+                                                                canTell(each)
+                                                                        && each.better() == null))
                         .map(aspect -> aspect.noun)
                         .toList();
         if (!alike.isEmpty()) {

@@ -2,7 +2,6 @@ package io.quorate.bench.answer;
 
 import io.quorate.bench.stats.Median;
 import io.quorate.bench.stats.Ratio;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param title the aspect in words
  * @param condition the load or the failure
  * @param unit that of the two medians
- * @param leftMedian infinite if a fail-over never ended
+ * @param leftMedian infinite if most fail-overs had no end
  * @param ratio left to right; null if a figure is infinite
  * @param better the name of the better one; null if no difference was seen
- * @param difference by how much, as in {@code 12 % lower}; empty if none was seen
+ * @param difference by how much, as in {@code 12 % lower}; or without a ratio, how often a
+ *     fail-over had no end; else empty
  */
 public record Finding(
         Aspect aspect,
@@ -34,7 +34,11 @@ public record Finding(
         String difference) {
 
     /** A candidate's figures, one from each start of its cluster. */
-    public record Series(String name, List<Double> figures) {}
+    public record Series(String name, List<Double> figures) {
+        long endless() {
+            return figures.stream().filter(figure -> figure.isInfinite()).count();
+        }
+    }
 
     /**
      * Compares two series whose n-th figures were taken together. Empty if a figure is missing, as
@@ -55,20 +59,27 @@ public record Finding(
 
     private static Finding compare(
             Aspect aspect, String condition, Series left, Series right, double confidence) {
-        boolean leftEnds = Double.isFinite(Collections.max(left.figures()));
-        boolean rightEnds = Double.isFinite(Collections.max(right.figures()));
         Ratio ratio = null;
         Series better = null;
         String difference = "";
-        if (leftEnds && rightEnds) {
+        if (left.endless() + right.endless() == 0) {
             ratio = Ratio.of(left.figures(), right.figures(), Double::doubleValue, confidence);
             if (ratio.isDifferent()) {
                 better = (ratio.estimate() > 1) == (aspect == Aspect.CAPACITY) ? left : right;
                 difference = difference(aspect, Math.max(ratio.estimate(), 1 / ratio.estimate()));
             }
-        } else if (leftEnds || rightEnds) {
-            better = leftEnds ? left : right;
+        } else if (Math.abs(left.endless() - right.endless()) == left.figures().size()) {
+            better = left.endless() == 0 ? left : right;
             difference = "only it writes again";
+        } else {
+            difference =
+                    "%s did not write again in %d of %d runs, and %s in %d"
+                            .formatted(
+                                    left.name(),
+                                    left.endless(),
+                                    left.figures().size(),
+                                    right.name(),
+                                    right.endless());
         }
         return new Finding(
                 aspect,
@@ -77,8 +88,8 @@ public record Finding(
                 left.name(),
                 right.name(),
                 aspect.unit,
-                leftEnds ? Median.of(left.figures()) : Double.POSITIVE_INFINITY,
-                rightEnds ? Median.of(right.figures()) : Double.POSITIVE_INFINITY,
+                Median.of(left.figures()),
+                Median.of(right.figures()),
                 ratio,
                 better == null ? null : better.name(),
                 difference);

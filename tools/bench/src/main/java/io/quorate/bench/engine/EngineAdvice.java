@@ -1,10 +1,12 @@
 package io.quorate.bench.engine;
 
+import io.quorate.api.EngineLimits;
 import io.quorate.api.Providers;
 import io.quorate.bench.setup.ConfigLines;
 import io.quorate.bench.setup.Network;
 import io.quorate.bench.setup.Section;
 import io.quorate.bench.throughput.Combination;
+import io.quorate.bench.throughput.LeaderFailure;
 import io.quorate.cli.command.Amount;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,17 @@ final class EngineAdvice {
                 && (!storage.valuesOf(given).isEmpty() || !chosen.storage().equals("wal"))) {
             settings.put("consensus.storage", chosen.storage());
             calls.add(ConfigLines.builderCall("storage", storage, given));
+        }
+        EngineLimits limits = ReplicaConfig.limitsOf(chosen);
+        if (!limits.equals(EngineLimits.DEFAULT)) {
+            calls.add(
+                    ".limits(new EngineLimits(%d, %d, %dL, %d, Duration.ofMillis(%d)))"
+                            .formatted(
+                                    limits.commandBytesMax(),
+                                    limits.pendingProposalsMax(),
+                                    limits.pendingBytesMax(),
+                                    limits.pendingReadsMax(),
+                                    limits.proposalTimeout().toMillis()));
         }
         List<String> lines = new ArrayList<>(ConfigLines.toml(settings));
         lines.add("# in Java: Replica.builder(...)" + String.join("", calls));
@@ -109,6 +122,10 @@ final class EngineAdvice {
                 all.stream().allMatch(EngineAdvice::hasSockets)
                         ? "lost packets, jitter and TCP's slow start"
                         : "sockets, with the transport in memory, so a dead process closes none");
+        if (all.stream()
+                .anyMatch(parts -> options.failures(parts).contains(LeaderFailure.MACHINE))) {
+            left.add("keep-alives that time out, since a dead machine's connections stay up");
+        }
         if (!all.stream().allMatch(EngineAdvice::hasDisk)) {
             left.add("a disk, with the log in memory (--storage wal)");
         } else if (network.syncs().isEmpty()) {

@@ -32,7 +32,6 @@ import picocli.CommandLine.Option;
 public final class EngineOptions extends ClusterOptions {
 
     private static final String WAL = "wal";
-    private static final int FAIL_OVER_NODES_MIN = 3;
     private static final long IN_FLIGHT_BYTES = 16 << 20;
 
     /** About what engine and transport add to a command. */
@@ -233,16 +232,20 @@ public final class EngineOptions extends ClusterOptions {
     private void checkFailures() {
         if (failures == null) {
             failures =
-                    nodes() < FAIL_OVER_NODES_MIN
+                    nodes() < LeaderFailure.NODES_MIN
                             ? List.of(LeaderFailure.NONE)
-                            : List.of(LeaderFailure.PROCESS, LeaderFailure.MACHINE);
+                            : List.of(LeaderFailure.PROCESS, LeaderFailure.MACHINE)
+                                    .subList(0, Math.min(2, rounds));
         }
         Checks.nonEmptySet("--fail-over", failures);
+        Checks.require(
+                rounds > 1 || failures.size() == 1,
+                "--rounds 1 starts each cluster once, so it takes one --fail-over");
         boolean hasNone = failures.contains(LeaderFailure.NONE);
         Checks.require(!hasNone || failures.size() == 1, "--fail-over none goes with no other");
         Checks.require(
-                hasNone || nodes() >= FAIL_OVER_NODES_MIN,
-                "--fail-over needs " + FAIL_OVER_NODES_MIN + " nodes or more");
+                hasNone || nodes() >= LeaderFailure.NODES_MIN,
+                "--fail-over needs " + LeaderFailure.NODES_MIN + " nodes or more");
     }
 
     private static void checkLimitsAndFiles(Combination parts) {

@@ -1,5 +1,6 @@
 package io.quorate.bench.link;
 
+import io.quorate.api.Bytes;
 import io.quorate.bench.load.Threads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +27,7 @@ final class Direction {
     private static final int WINDOW_BYTES = 64 << 20;
 
     /** Bytes on their way. An empty chunk is the end of the stream. */
-    private record Chunk(byte[] bytes, long dueNanos) {}
+    private record Chunk(Bytes bytes, long dueNanos) {}
 
     private final long delayNanos;
     private final long bitsPerSecond;
@@ -60,13 +61,13 @@ final class Direction {
             for (int size = in.read(buffer); size > 0; size = in.read(buffer)) {
                 window.acquireUninterruptibly(size);
                 long sent = occupy(size);
-                inFlight.add(new Chunk(Arrays.copyOf(buffer, size), sent + delayNanos));
+                inFlight.add(new Chunk(Bytes.wrap(Arrays.copyOf(buffer, size)), sent + delayNanos));
                 Threads.parkUntil(sent - AHEAD_NANOS);
             }
         } catch (IOException e) {
             // A reset travels like the end of the stream.
         }
-        inFlight.add(new Chunk(new byte[0], occupy(0) + delayNanos));
+        inFlight.add(new Chunk(Bytes.EMPTY, occupy(0) + delayNanos));
     }
 
     private static void write(
@@ -76,9 +77,9 @@ final class Direction {
             do {
                 next = inFlight.take();
                 Threads.parkUntil(next.dueNanos());
-                out.write(next.bytes());
-                window.release(next.bytes().length);
-            } while (next.bytes().length > 0);
+                next.bytes().writeTo(out);
+                window.release(next.bytes().size());
+            } while (!next.bytes().isEmpty());
         } catch (IOException | InterruptedException e) {
             // The receiver is gone.
         }

@@ -88,6 +88,10 @@ final class KeyValueTargets {
         int count = keys.countFor(size);
         int batch = Math.max(1, Math.min(FILL_BATCH_KEYS, FILL_BATCH_BYTES / size));
         for (int from = 0; from < count; from += batch) {
+            if (Thread.currentThread().isInterrupted()) {
+                // Ctrl-C leaves only some seconds for the clean-up.
+                throw new IllegalStateException("interrupted");
+            }
             Mutation[] puts =
                     IntStream.range(from, Math.min(count, from + batch))
                             .mapToObj(

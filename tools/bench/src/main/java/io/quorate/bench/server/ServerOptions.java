@@ -162,8 +162,8 @@ final class ServerOptions extends ClusterOptions {
             names = "--rounds",
             paramLabel = "R",
             description =
-                    "How often each case is measured, each time with two starts of its cluster, or"
-                            + " with one if R is 1 (default: 1; to compare several clusters 3).")
+                    "How often each case is measured, twice in each round, or once if R is 1; a cluster of this command starts anew each time"
+                            + " (default: 1; to compare several clusters 3).")
     private @Nullable Integer rounds;
 
     @Option(
@@ -202,8 +202,8 @@ final class ServerOptions extends ClusterOptions {
         checkLoads(outstanding);
         Checks.writableFolder("--data", directory);
         Checks.require(latencyMax.toNanos() > 0, "--within must be more than 0");
+        engines.forEach(Providers.engines()::named);
         if (running.isEmpty()) {
-            engines.forEach(Providers.engines()::named);
             transports.forEach(Checks::crossesProcesses);
             stores.forEach(KvStoreProvider.all()::named);
         }
@@ -398,6 +398,7 @@ final class ServerOptions extends ClusterOptions {
         return hasScratch
                 ? List.of(
                         place,
+                        "Each namespace has stayed for all rounds, so a lucky one is not averaged out; a second run makes new ones.",
                         "The cluster's other clients share its processors, disks and links, and count in the bytes between nodes.",
                         "No fail-over was measured, since that would harm them; 'quorate bench --rtt' measures one.")
                 : List.of(

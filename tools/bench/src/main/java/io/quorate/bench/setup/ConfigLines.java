@@ -3,6 +3,7 @@ package io.quorate.bench.setup;
 import com.google.gson.JsonPrimitive;
 import io.quorate.api.Capability;
 import io.quorate.api.Providers;
+import io.quorate.api.ReadMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,9 @@ public final class ConfigLines {
                     lines.add("[" + name + "]");
                     lines.addAll(own);
                 });
+        if (new Variant(0, "", settings).readMode().equals(ReadMode.LEASE)) {
+            lines.add("# only reads in the mode LEASE use the lease");
+        }
         return lines;
     }
 

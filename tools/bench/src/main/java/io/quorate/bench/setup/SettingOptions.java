@@ -64,6 +64,11 @@ public final class SettingOptions {
         return !set.isEmpty() || !vary.isEmpty();
     }
 
+    /** Whether {@code --set} is given, whose values the names of the variants do not show. */
+    public boolean hasFixed() {
+        return !set.isEmpty();
+    }
+
     /**
      * Checks that each key names a setting of one kind of part, which can have an effect.
      *
@@ -81,20 +86,27 @@ public final class SettingOptions {
                 "each --vary needs the same number of values, since their n-th values go together");
         List<String> keys =
                 Stream.concat(fixed().keySet().stream(), varied().keySet().stream()).toList();
-        List<String> words = keys.stream().map(SettingOptions::lastWord).toList();
         for (String key : keys) {
             requireKnown(key, sections);
             String word = lastWord(key);
             Checks.require(
                     !IDLE.containsKey(word), key + " would have no effect: " + IDLE.get(word));
-            List<String> needed = DEPENDENT.getOrDefault(word, List.of(word));
+            List<String> needed = DEPENDENT.getOrDefault(word, List.of());
             Checks.require(
-                    needed.stream().anyMatch(words::contains),
+                    needed.isEmpty() || needed.stream().anyMatch(this::isOn),
                     key + " would have no effect without " + String.join(" or ", needed));
             Checks.require(
                     hasReads || !FOR_READS.contains(word),
-                    key + " is about reads, but none are measured; add some, as --help shows");
+                    key
+                            + " is about reads, but this run measures none; 'quorate bench --reads 50' does");
         }
+    }
+
+    /** Whether a setting with this last word has a value that turns it on. */
+    private boolean isOn(String word) {
+        return Stream.concat(set.stream(), vary.stream())
+                .filter(entry -> lastWord(keyOf("--set", entry)).equals(word))
+                .anyMatch(entry -> !valueOf(entry).matches("(?i)false|[0.]*"));
     }
 
     private static void requireKnown(String key, List<Section> sections) {
@@ -131,18 +143,16 @@ public final class SettingOptions {
                         .orElse("; 'quorate config reference' lists them");
     }
 
-    /**
-     * Refuses the variables that would set an engine, a transport or a storage of a server. A
-     * benchmark does not read them.
-     */
+    /** Refuses the variables with which a server would get one of these settings. */
     public static void refuseVariables(Map<String, String> environment) {
         for (String key : new ConfigReader().settings().keySet()) {
             String variable = ConfigReader.environmentName(key);
             if (environment.containsKey(variable)
-                    && key.matches("(consensus|transport|storage)\\..+\\..+")) {
+                    && key.matches("(consensus|transport|storage)\\..+")
+                    && !IDLE.containsKey(lastWord(key))) {
                 throw new UsageException(
-                        "%s would have no effect: unset it, and use --set %s=%s"
-                                .formatted(variable, key, environment.get(variable)));
+                        variable
+                                + " would have no effect: unset it; here, options select the parts, and --set gives their settings");
             }
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.bench.setup;
 
 import io.quorate.api.ReadMode;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The settings with which a cluster is measured.
@@ -23,6 +24,15 @@ public record Variant(int number, String label, Map<String, String> settings) {
     /** The name of something that has these settings. */
     public String labelled(String name) {
         return label.isEmpty() ? name : name + " " + label;
+    }
+
+    /** A sentence with all its settings, since one that is given may apply to only some engines. */
+    public String describe(String name) {
+        return settings.isEmpty()
+                ? name + " has only default settings."
+                : settings.entrySet().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue())
+                        .collect(Collectors.joining(", ", name + " has ", "."));
     }
 
     /** The mode of linearizable reads: under a lease, if these settings turn leases on. */

@@ -11,6 +11,9 @@ public enum LeaderFailure {
     /** It does not fail. */
     NONE;
 
+    /** The smallest group whose majority survives its leader. */
+    public static final int NODES_MIN = 3;
+
     /** The failure as the condition of a finding. */
     public String describe() {
         return "a dead " + this;

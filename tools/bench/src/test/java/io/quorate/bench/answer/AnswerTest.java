@@ -73,6 +73,21 @@ class AnswerTest {
     }
 
     @Test
+    void failOversThatSometimesHaveNoEndAreNeitherAWinNorAlike() {
+        Finding.Series once = new Finding.Series("a", List.of(1.0, Double.POSITIVE_INFINITY, 1.0));
+        Finding.Series never = new Finding.Series("b", List.of(9.0, 9.0, 9.0));
+
+        Answer answer =
+                answer(
+                        finding(Aspect.PAUSE, 5, 5),
+                        Finding.of(Aspect.PAUSE, "a failure", once, never, 0.99).orElseThrow());
+
+        assertThat(answer.sentences())
+                .containsExactly(
+                        "After a failure, a did not write again in 1 of 3 runs, and b in 0.");
+    }
+
+    @Test
     void recommendsNothingAfterAFailureAndNothingUnfit() {
         List<Finding> findings = List.of(finding(Aspect.LATENCY, 10, 20));
 

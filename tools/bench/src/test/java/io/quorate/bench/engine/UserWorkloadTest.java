@@ -130,7 +130,8 @@ class UserWorkloadTest {
         UserWorkload wrong = UserWorkload.find(List.of(classes), "app.Wrong");
 
         assertThatThrownBy(() -> wrong.meanCommandBytes(folder))
-                .hasMessageStartingWith("nextCommand of app.Wrong has failed: java.lang.ClassCast");
+                .hasMessageStartingWith("nextCommand of app.Wrong has failed: ")
+                .hasMessageContaining("ClassCastException");
         assertThat(folder).isEmptyDirectory();
     }
 

@@ -112,11 +112,10 @@ class NamespaceComparisonTest {
     }
 
     @Test
-    void cleansUpIfTheSecondNamespaceIsRefused() {
+    void aWrongEngineIsRefusedBeforeAnythingIsCreated() {
         Cli bench = quorate("bench server --engines=raft,zab");
 
-        assertThat(bench.exit()).isNotZero();
-        assertThat(bench.err()).contains("zab");
-        assertNothingElseIsLeft();
+        assertThat(bench.exit()).isEqualTo(2);
+        assertThat(bench.err()).contains("unknown engine 'zab'").doesNotContain("creates");
     }
 }

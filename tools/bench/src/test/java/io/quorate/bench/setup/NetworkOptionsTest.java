@@ -42,7 +42,6 @@ class NetworkOptionsTest {
                         () ->
                                 SettingOptions.refuseVariables(
                                         Map.of("QUORATE_TRANSPORT_INMEMORY_DELAY", "5ms")))
-                .hasMessage(
-                        "QUORATE_TRANSPORT_INMEMORY_DELAY would have no effect: unset it, and use --set transport.inmemory.delay=5ms");
+                .hasMessageStartingWith("QUORATE_TRANSPORT_INMEMORY_DELAY would have no effect");
     }
 }

@@ -30,6 +30,12 @@ import picocli.CommandLine.Spec;
                     + " bench'. There, round trips take 2ms and syncs 1ms unless you say otherwise."
         },
         mixinStandardHelpOptions = true,
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:compared",
+            "1:an engine failed, or did not keep up with your load",
+            "2:wrong usage"
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  quorate compare",
@@ -81,7 +87,8 @@ public final class CompareCommand implements Callable<Integer> {
         } else {
             report.print(out);
         }
-        return ExitCode.DONE;
+        Answer answer = report.answer();
+        return answer == null || answer.problems().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     private Map<String, Course> check() {
@@ -117,7 +124,7 @@ public final class CompareCommand implements Callable<Integer> {
                                     name, course, entrants.in(course, true), times, aspects);
                     results.add(result);
                     if (!json) {
-                        if (times > 1) {
+                        if (times > 1 || !result.answer().problems().isEmpty()) {
                             AnswerText.printSentences(result.answer(), out);
                         }
                         CompareReport.print(result, out);
@@ -135,6 +142,10 @@ public final class CompareCommand implements Callable<Integer> {
                                 CourseResult.of(
                                         name, course, entries, times, aspectsOfOwn(course))));
         List<String> caveats = new ArrayList<>(CAVEATS);
+        caveats.add(
+                0,
+                "The capacity is what --outstanding reaches; with more in flight, it may be higher.");
+        caveats.addAll(0, entrants.describeSettings(entries));
         caveats.add(0, "Modelled: " + own.network().describe() + "; node 1 leads.");
         Answer answer =
                 Answer.of(

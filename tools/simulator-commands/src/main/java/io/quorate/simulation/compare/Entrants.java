@@ -11,6 +11,7 @@ import io.quorate.bench.setup.ConfigLines;
 import io.quorate.bench.setup.Section;
 import io.quorate.bench.setup.SettingOptions;
 import io.quorate.bench.setup.Variant;
+import io.quorate.runtime.host.EngineSpec;
 import io.quorate.testkit.race.Contender;
 import io.quorate.testkit.race.Course;
 import io.quorate.testkit.race.Entrant;
@@ -36,7 +37,7 @@ final class Entrants {
     private static final String SMALL_QUORUM = "simple:4,2";
 
     /** An engine in a course, and the lines that select it in a server. */
-    record Entry(Entrant entrant, Candidate candidate) {}
+    record Entry(Entrant entrant, Candidate candidate, Variant variant) {}
 
     @Option(
             names = "--engines",
@@ -69,16 +70,20 @@ final class Entrants {
         return names.isEmpty() ? all.all() : names.stream().map(all::named).toList();
     }
 
-    /** The settings of an engine that is simulated as its provider creates it; else empty. */
+    /** The settings of an engine that can be compared, and has a provider; else empty. */
     private static Optional<Section> sectionOf(SimulatedEngine engine) {
-        try {
-            boolean hasSpec = !engine.getClass().getMethod("spec", EngineContext.class).isDefault();
-            return hasSpec && Providers.engines().find(engine.name()).isPresent()
-                    ? Optional.of(Section.ofEngine(engine.name()))
-                    : Optional.empty();
-        } catch (NoSuchMethodException e) {
-            throw new LinkageError(e.getMessage(), e);
-        }
+        return engine.contender(MAJORITY)
+                .flatMap(contender -> Providers.engines().find(engine.name()))
+                .map(provider -> Section.ofEngine(provider.name()));
+    }
+
+    /** What {@code --set} has given to each, in sentences. */
+    List<String> describeSettings(List<Entry> entries) {
+        return settings.hasFixed()
+                ? entries.stream()
+                        .map(each -> each.variant().describe(each.candidate().name()))
+                        .toList()
+                : List.of();
     }
 
     /**
@@ -139,17 +144,31 @@ final class Entrants {
         return new Entry(
                 new Entrant(
                         name,
-                        context -> engine.spec(context).orElseThrow(),
+                        context -> specOf(engine, variant, context),
                         section.settingsOf(variant.settings()),
                         reads),
                 new Candidate(
                         name,
                         ConfigLines.isFitForProduction(engine.name())
                                 ? ConfigLines.toml(config)
-                                : List.of()));
+                                : List.of()),
+                variant);
     }
 
-    /** An engine that brings its own settings. */
+    /** An engine without a {@code spec} runs as its contender, unless it is to get settings. */
+    private static EngineSpec<?> specOf(
+            SimulatedEngine engine, Variant variant, EngineContext context) {
+        Optional<EngineSpec<?>> spec = engine.spec(context);
+        if (spec.isEmpty() && !variant.settings().isEmpty()) {
+            throw new IllegalStateException(
+                    "its SimulatedEngine has no spec, so it takes no settings");
+        }
+        return spec.isPresent()
+                ? spec.get()
+                : Entrant.of(engine.contender(MAJORITY).orElseThrow()).spec().apply(context);
+    }
+
+    /** An engine without a provider, which brings its own settings. */
     private static List<Entry> contending(
             SimulatedEngine engine, String suffix, Course course, boolean triesQuorums) {
         List<Contender<?>> contenders = new ArrayList<>();
@@ -167,7 +186,8 @@ final class Entrants {
                         each ->
                                 new Entry(
                                         Entrant.of(each),
-                                        new Candidate(each.name() + suffix, List.of())))
+                                        new Candidate(each.name() + suffix, List.of()),
+                                        Variant.DEFAULTS))
                 .toList();
     }
 }

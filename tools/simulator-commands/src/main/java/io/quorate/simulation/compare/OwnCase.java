@@ -27,7 +27,6 @@ final class OwnCase {
     private static final long FAILURE_MILLIS = 3_000;
     private static final Duration FAIL_OVER_LENGTH = Duration.ofSeconds(8);
     private static final Duration FAIL_OVER_INTERVAL = Duration.ofMillis(10);
-    private static final int FAIL_OVER_NODES_MIN = 3;
 
     /** A fail-over's commands are small, so that its pause is not that of a queue. */
     private static final int FAIL_OVER_BYTES_MAX = 128;
@@ -107,7 +106,7 @@ final class OwnCase {
                     empty.lasting(LENGTH, interval)
                             .loaded(new Course.Load(load.size(), load.outstanding())));
         }
-        if (nodes() >= FAIL_OVER_NODES_MIN) {
+        if (nodes() >= LeaderFailure.NODES_MIN) {
             Course light =
                     empty.lasting(FAIL_OVER_LENGTH, FAIL_OVER_INTERVAL)
                             .loaded(
