@@ -47,6 +47,20 @@ class ThirdPartyEngineIT {
     }
 
     @Test
+    void itIsBenchmarkedAndItsStateIsRead() throws IOException, InterruptedException {
+        String words =
+                "bench --engines solo,raft --nodes 1 --sync 1ms --outstanding 4"
+                        + " --seconds 0.2 --warm-up 0 --rounds 1";
+        Quorate.Result result =
+                Quorate.run(
+                        directory,
+                        Map.of("QUORATE_PLUGINS", jarOf(compile()).toString()),
+                        words.split(" ", -1));
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out()).contains("The replicas agreed after 2 of 2 cases.");
+    }
+
+    @Test
     void withoutTheJarTheErrorNamesTheKnownEngines() {
         Quorate.Result result = Quorate.runHere("demo", "--engine", "solo");
         assertThat(result.exit()).isEqualTo(2);

@@ -3,6 +3,7 @@ package io.quorate.bench.answer;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import io.quorate.bench.stats.Ratio;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,6 +27,8 @@ public record Answer(
         List<Finding> findings,
         List<Choice> choices,
         List<String> caveats) {
+
+    private static final double LARGE_FACTOR = 1.5;
 
     /** The lines that select a candidate, under a heading that says when to choose it. */
     public record Choice(String heading, List<String> config) {}
@@ -70,6 +73,14 @@ public record Answer(
                 || (finding.ratio() != null && finding.ratio().rounds() > 1);
     }
 
+    private static boolean isTooNoisy(Finding finding) {
+        Ratio ratio = finding.ratio();
+        return ratio != null
+                && ratio.rounds() > 1
+                && !ratio.isDifferent()
+                && Math.max(ratio.high(), 1 / ratio.low()) > LARGE_FACTOR;
+    }
+
     private static List<String> sentences(List<Finding> pair) {
         String left = pair.get(0).left();
         String right = pair.get(0).right();
@@ -105,6 +116,17 @@ public record Answer(
             sentences.add(
                     "No difference was seen between %s and %s in %s."
                             .formatted(left, right, listed(alike, "or")));
+        }
+        List<String> noisy =
+                Stream.of(Aspect.values())
+                        .filter(aspect -> about(aspect, pair).anyMatch(Answer::isTooNoisy))
+                        .map(aspect -> aspect.noun)
+                        .toList();
+        if (!noisy.isEmpty()) {
+            sentences.add(
+                    "The runs vary too much to rule out a large difference in "
+                            + listed(noisy, "or")
+                            + ".");
         }
         return sentences;
     }
@@ -144,7 +166,9 @@ public record Answer(
         }
         if (strengths.isEmpty()) {
             Candidate first = fit.get(0);
-            return List.of(new Choice("None is ahead; for " + first.name(), first.config()));
+            return List.of(
+                    new Choice(
+                            "None is clearly ahead. To keep to " + first.name(), first.config()));
         }
         return strengths.entrySet().stream()
                 .map(

@@ -1,9 +1,10 @@
 package io.quorate.bench.answer;
 
-import io.quorate.bench.report.Figures;
 import io.quorate.bench.stats.Ratio;
 import io.quorate.cli.command.Table;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 
 /** Prints an {@link Answer} for a terminal. */
@@ -36,7 +37,9 @@ public final class AnswerText {
     }
 
     private static void printFindings(List<Finding> pair, PrintWriter out) {
-        Table table = new Table("", "with", pair.get(0).left(), pair.get(0).right(), "ratio", "");
+        Table table =
+                new Table(
+                        "", "with", pair.get(0).left(), pair.get(0).right(), "first ÷ second", "");
         for (Finding finding : pair) {
             Ratio ratio = finding.ratio();
             table.row(
@@ -55,9 +58,7 @@ public final class AnswerText {
         if (Double.isInfinite(value)) {
             return "no end";
         }
-        return (value < 1_000 ? Figures.number(value) : Long.toString(Math.round(value)))
-                + " "
-                + unit;
+        return BigDecimal.valueOf(value).round(new MathContext(3)).toPlainString() + " " + unit;
     }
 
     private static void printWrapped(String bullet, String text, PrintWriter out) {

@@ -79,6 +79,13 @@ final class EngineAdvice {
     /** What was modelled, and what was not. */
     static List<String> caveats(EngineOptions options, List<Combination> all) {
         List<String> caveats = new ArrayList<>();
+        UserWorkload workload = options.userWorkload();
+        if (workload != null) {
+            caveats.add(
+                    "The state machine and its commands are those of "
+                            + workload.className()
+                            + ".");
+        }
         Network network = options.network();
         if (!network.equals(Network.NONE)) {
             caveats.add("Modelled: " + network.describe() + "; node 1 leads.");

@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
 import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.cluster.TemporaryFolder;
+import io.quorate.bench.load.Load;
 import io.quorate.bench.load.Outcome;
 import io.quorate.bench.throughput.Agreement;
 import io.quorate.bench.throughput.Combination;
@@ -37,6 +38,7 @@ final class ReplicaCluster implements Subject {
     private final IntFunction<Supplier<Bytes>> commands;
 
     private @Nullable Replica failed;
+    private boolean isServing = true;
 
     private ReplicaCluster(
             Cluster<Replica> cluster,
@@ -119,11 +121,27 @@ final class ReplicaCluster implements Subject {
     public Optional<Agreement> compareStates() throws InterruptedException {
         Replica asked =
                 failed == null ? cluster.awaitLeader() : ReplicaTarget.after(failed, cluster);
+        Agreement agreement = compareStatesAt(asked);
+        if (agreement.verdict() == Agreement.Verdict.NOT_COMPARED && isServing) {
+            // An engine without the host of protocol cores shows its state only between commands.
+            try (Load load = lightLoadAt(asked).start()) {
+                agreement = compareStatesAt(asked);
+                load.check();
+            }
+        }
+        return Optional.of(agreement);
+    }
+
+    private Agreement compareStatesAt(Replica asked) throws InterruptedException {
         try {
-            return Optional.of(asked.compareStates(failed == null ? 0 : failed.id().value()).get());
+            return asked.compareStates(failed == null ? 0 : failed.id().value()).get();
         } catch (ExecutionException e) {
             throw new IllegalStateException(CommandRunner.message(e), e);
         }
+    }
+
+    private LightLoad lightLoadAt(Replica replica) {
+        return new LightLoad(replica, commands.apply(options.workloads().get(0).size()));
     }
 
     @Override
@@ -131,12 +149,11 @@ final class ReplicaCluster implements Subject {
         Replica leader = cluster.awaitLeader();
         failed = leader;
         double pause =
-                new FailOverLoad(
-                                ReplicaTarget.after(leader, cluster),
-                                commands.apply(options.workloads().get(0).size()))
+                lightLoadAt(ReplicaTarget.after(leader, cluster))
                         .pauseMillis(() -> leader.fail(failure));
         // Nobody is to wait for its answer any more.
         leader.fail(LeaderFailure.PROCESS);
+        isServing = Double.isFinite(pause);
         return pause;
     }
 }

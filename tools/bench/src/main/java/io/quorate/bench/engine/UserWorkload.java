@@ -3,8 +3,10 @@ package io.quorate.bench.engine;
 import com.google.common.io.Closer;
 import io.quorate.api.BenchmarkWorkload;
 import io.quorate.api.Bytes;
+import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.api.VersionedStateMachine;
 import io.quorate.bench.cluster.TemporaryFolder;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class UserWorkload {
 
     private static final int SAMPLED_COMMANDS = 1_000;
+    private static final int APPLIED_COMMANDS = 50;
 
     private final WorkloadPath path;
     private final String className;
@@ -75,13 +78,26 @@ final class UserWorkload {
         };
     }
 
-    /** The mean size of a command. Drawing some also finds mistakes before a long run. */
+    /**
+     * The mean size of a command. Drawing and applying some also finds a missing library before a
+     * long run.
+     */
     int meanCommandBytes(Path parent) throws IOException {
         try (Closer closer = Closer.create()) {
-            Supplier<Bytes> commands = commands(TemporaryFolder.create(parent, closer), closer);
+            Path folder = TemporaryFolder.create(parent, closer);
+            Supplier<Bytes> commands = commands(folder.resolve("encoder"), closer);
+            StateMachine machine = newStateMachine(folder.resolve("trial"), closer);
+            // One with a version needs its replica.
+            boolean isAlone =
+                    !(machine instanceof VersionedStateMachine versioned)
+                            || versioned.stateMachineVersion() == 0;
             long bytes = 0;
-            for (int i = 0; i < SAMPLED_COMMANDS; i++) {
-                bytes += commands.get().size();
+            for (int position = 1; position <= SAMPLED_COMMANDS; position++) {
+                Decision decision = new Decision(position, 1, commands.get());
+                bytes += decision.command().size();
+                if (isAlone && position <= APPLIED_COMMANDS) {
+                    call("the state machine", () -> machine.apply(List.of(decision)));
+                }
             }
             return (int) Math.max(1, bytes / SAMPLED_COMMANDS);
         }
@@ -104,7 +120,15 @@ final class UserWorkload {
         Class<?> type;
         try {
             type = Class.forName(className, false, loader());
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(
+                    "there is no class "
+                            + className
+                            + (path.mentions().isEmpty()
+                                    ? "; name its jar with --workload"
+                                    : "; --workload has " + String.join(", ", path.mentions())),
+                    e);
+        } catch (LinkageError e) {
             throw new IllegalStateException(
                     "the workload " + className + " cannot be loaded: " + explain(e), e);
         }
@@ -148,7 +172,7 @@ final class UserWorkload {
         if (failure instanceof UnsupportedClassVersionError) {
             return "it needs a newer Java than " + Runtime.version().feature() + "; set JAVA_HOME";
         }
-        return failure instanceof NoClassDefFoundError || failure instanceof ClassNotFoundException
+        return failure instanceof NoClassDefFoundError
                 ? failure + "; add its jar, or the folder of your dependencies, to --workload"
                 : failure.toString();
     }

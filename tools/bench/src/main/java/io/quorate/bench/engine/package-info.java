@@ -7,7 +7,7 @@
  *       {@code ReplicaCluster} starts them, each from its {@code ReplicaConfig}.
  *   <li>State machines: {@code EchoMachine} costs nothing, and {@code SlowMachine} a fixed time.
  *       {@code UserWorkload} loads the user's from a {@code WorkloadPath}.
- *   <li>Loads: {@code ReplicaTarget}, and {@code FailOverLoad} while a leader fails.
+ *   <li>Loads: {@code ReplicaTarget}, and {@code LightLoad} during a fail-over.
  *   <li>The config and the caveats of the answer: {@code EngineAdvice}.
  *   <li>Beyond the capacity: {@code OverloadBenchmark}, with its options, report and plot.
  * </ul>

@@ -200,6 +200,11 @@ public final class Load implements AutoCloseable {
         }
     }
 
+    /** How many outcomes can come at once: all that a closed loop has in flight. */
+    int burstSize() {
+        return perSecond == 0 ? slots : 1;
+    }
+
     Target target() {
         return target;
     }

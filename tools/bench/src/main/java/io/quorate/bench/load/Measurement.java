@@ -61,7 +61,7 @@ public record Measurement(
             sleep(System.nanoTime() + leadIn.toNanos(), 0, outcomes, rule);
             Progress first =
                     leadIn.isZero()
-                            ? Progress.now(outcomes)
+                            ? Progress.now(load)
                             : Progress.atNextOutcome(load, () -> rule.isMet(outcomes, -1));
             outcomes.startRecording();
             long cpuBefore = target.cpuNanos();
@@ -76,7 +76,7 @@ public record Measurement(
                                     + outcomes.failureReasons()
                                     + "; "
                                     + target.describe());
-            Progress last = Progress.atNextOutcome(load, isOver);
+            Progress last = first.afterWholeBursts(load, isOver);
             double done = (double) Math.max(1, last.done() - first.done());
             double cpuMicros = (target.cpuNanos() - cpuBefore) / 1e3;
             Target.Work after = target.work();

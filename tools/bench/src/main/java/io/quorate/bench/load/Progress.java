@@ -3,29 +3,49 @@ package io.quorate.bench.load;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** How many operations of a load had succeeded at a moment. */
+/**
+ * How many operations of a load had succeeded at a moment.
+ *
+ * <p>On a long link, outcomes come in bursts, one for each round trip. A period of a fixed length
+ * would hold one burst more or less, by chance or even by a rule, which would show as a difference.
+ * So a period runs from an outcome to the same place in a later burst.
+ */
 record Progress(long done, long nanos) {
 
     private static final long POLL_NANOS = 200_000;
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
 
-    static Progress now(Outcomes outcomes) {
-        return new Progress(outcomes.done(), System.nanoTime());
+    static Progress now(Load load) {
+        return new Progress(load.outcomes().done(), System.nanoTime());
     }
 
-    /**
-     * The progress just after the next outcome. On a long link, outcomes come in bursts, one for
-     * each round trip. A period of a fixed length would hold one burst more or less by chance, or
-     * even by a rule, which would show as a difference.
-     *
-     * @param isOver ends the wait
-     */
+    /** Waits for the next outcome, unless {@code isOver}. */
     static Progress atNextOutcome(Load load, BooleanSupplier isOver) throws InterruptedException {
+        awaitDone(load, load.outcomes().done() + 1, isOver);
+        return now(load);
+    }
+
+    /** Waits until a whole number of bursts has followed this progress, unless {@code isOver}. */
+    Progress afterWholeBursts(Load load, BooleanSupplier isOver) throws InterruptedException {
+        long bursts = (load.outcomes().done() - done) / load.burstSize() + 1;
+        long goal = done + bursts * load.burstSize();
+        awaitDone(load, goal, isOver);
+        Progress now = now(load);
+        // The rest of that burst belongs to the next period.
+        return now.done > goal && now.done - goal < load.burstSize()
+                ? new Progress(goal, now.nanos)
+                : now;
+    }
+
+    /** A failure ends the wait too. */
+    private static void awaitDone(Load load, long goal, BooleanSupplier isOver)
+            throws InterruptedException {
         Outcomes outcomes = load.outcomes();
-        long before = outcomes.done() + outcomes.failures();
+        long failures = outcomes.failures();
         long deadline =
                 System.nanoTime() + Math.min(WAIT_MAX.toNanos(), load.target().timeout().toNanos());
-        while (outcomes.done() + outcomes.failures() == before
+        while (outcomes.done() < goal
+                && outcomes.failures() == failures
                 && System.nanoTime() - deadline < 0
                 && !isOver.getAsBoolean()) {
             load.check();
@@ -34,7 +54,6 @@ record Progress(long done, long nanos) {
                 throw new InterruptedException();
             }
         }
-        return now(outcomes);
     }
 
     double perSecondSince(Progress earlier) {

@@ -14,17 +14,17 @@ public record WarmUp(long millis, boolean flat) {
     /**
      * Lets a load run until its throughput is flat or the timeout has passed, and stops the load.
      *
-     * @param window the throughput is sampled at the first outcome after each 250 ms, and the last
-     *     {@code window} samples are compared with the {@code window} samples before them
+     * @param window the throughput is sampled about every 250 ms, and the last {@code window}
+     *     samples are compared with the {@code window} samples before them
      */
     public static WarmUp run(Load load, int window, Duration timeout) throws InterruptedException {
         Plateau plateau = new Plateau(window);
         long begin = System.nanoTime();
         try (load) {
-            Progress last = Progress.now(load.outcomes());
+            Progress last = Progress.atNextOutcome(load, timeout::isZero);
             while (!plateau.isReached() && System.nanoTime() - begin < timeout.toNanos()) {
                 TimeUnit.MILLISECONDS.sleep(READING_MILLIS);
-                Progress next = Progress.atNextOutcome(load, () -> false);
+                Progress next = last.afterWholeBursts(load, () -> false);
                 plateau.add(next.perSecondSince(last));
                 last = next;
             }

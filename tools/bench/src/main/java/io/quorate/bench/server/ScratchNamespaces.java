@@ -137,6 +137,7 @@ final class ScratchNamespaces {
                 if (client.overview().getNamespacesList().stream()
                         .anyMatch(each -> each.getEntry().getId() == namespace.getId())) {
                     client.calls().delete(namespace);
+                    progress.accept("has deleted the namespace " + namespace.getName());
                 }
             } catch (KvClientException | OutcomeUnknownException e) {
                 String name = namespace.getName();

@@ -47,10 +47,7 @@ final class Caveats {
                     "This machine's disk takes %s for a sync, which is more than --sync; a RAM disk as --dir is faster."
                             .formatted(Amount.ofMicros(Math.round(diskSyncMicros))));
         }
-        if (options.settings.hasFixed()) {
-            List<Combination> all = options.combinations();
-            all.forEach(each -> caveats.add(each.variant().describe(each.nameAmong(all))));
-        }
+        caveats.addAll(options.describeSettings());
         caveats.addAll(options.caveats());
         caveats.add(
                 Figures.method(options.rounds(), options.confidence())

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Draws the {@link Answer} from the samples. Of the closed loops with the same operations, the
- * lightest shows the latency, and the heaviest the capacity and the bytes. Each open loop shows the
- * latency at its rate.
+ * lightest shows the latency, and the heaviest the capacity. Each open loop shows the latency at
+ * its rate. All of these show the bytes, since batching can reverse who sends fewer.
  */
 final class ClusterAnswer {
 
@@ -109,12 +109,16 @@ final class ClusterAnswer {
         List<Finding> findings() {
             List<Workload> all = options.workloads();
             for (Workload load : all) {
-                if (!load.isClosed() || load.equals(load.lightestAmong(all))) {
+                boolean isLight = !load.isClosed() || load.equals(load.lightestAmong(all));
+                boolean isHeaviest = load.isClosed() && load.equals(load.heaviestAmong(all));
+                if (isLight) {
                     add(Aspect.LATENCY, load, sample -> sample.p50Micros() / 1e3);
                     add(Aspect.TAIL, load, sample -> sample.p99Micros() / 1e3);
                 }
-                if (load.isClosed() && load.equals(load.heaviestAmong(all))) {
+                if (isHeaviest) {
                     add(Aspect.CAPACITY, load, Sample::opsPerSecond);
+                }
+                if (isLight || isHeaviest) {
                     add(Aspect.BYTES, load, Sample::bytesPerOp);
                 }
             }

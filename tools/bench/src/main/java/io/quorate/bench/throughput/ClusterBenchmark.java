@@ -9,11 +9,14 @@ import io.quorate.bench.report.DiskProbe;
 import io.quorate.bench.report.Machine;
 import io.quorate.bench.stats.Interleaving;
 import java.io.IOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -36,6 +39,12 @@ public final class ClusterBenchmark {
      * for a long time.
      */
     private static final int NEW_JVM_WINDOW = 12;
+
+    /** The warm-up of this JVM may take this many times as long as that of a cluster. */
+    private static final int JVM_WARM_UPS = 4;
+
+    /** A JVM is warm once its compilers use less than this share of one processor. */
+    private static final double COMPILING_SHARE_MAX = 0.1;
 
     private static final double ESTIMATED_START_SECONDS = 1;
 
@@ -73,6 +82,7 @@ public final class ClusterBenchmark {
 
     /** As {@link #run}, for a caller that makes the report. */
     public ClusterReport.Observations observe() throws IOException, InterruptedException {
+        options.describeSettings().forEach(progress);
         progress.accept(estimate());
         if (options.isInProcess()) {
             for (Combination combination : options.combinations()) {
@@ -104,11 +114,11 @@ public final class ClusterBenchmark {
         int combinations = options.combinations().size();
         int workloads = options.workloads().size();
         int starts = combinations * options.rounds() * startsPerRound();
-        int allStarts = starts + (options.isInProcess() ? combinations : 0);
+        int allStarts = starts + (options.isInProcess() ? combinations * JVM_WARM_UPS : 0);
         Duration measurement = options.stretch().plus(Measurement.leadIn(options.stretch()));
         return String.format(
                 Locale.ROOT,
-                "combinations: %d, workloads: %d, rounds: %d; %.0f s of measurements, and at most"
+                "combinations: %d, loads: %d, rounds: %d; %.0f s of measurements, and at most"
                         + " %.0f s of warm-up",
                 combinations,
                 workloads,
@@ -130,7 +140,11 @@ public final class ClusterBenchmark {
             Subject subject = starter.start(combination, closer);
             progress.accept(heading(combination, round, subject.cluster().pids()));
             subject.placeLeader();
-            warmUp(subject, combination, round);
+            if (round == 0) {
+                warmUpJvm(subject, combination);
+            } else {
+                warmUp(subject, combination, round);
+            }
             for (Workload workload : workloads) {
                 takeSample(subject, new Sample.Case(combination, workload), round, start);
             }
@@ -198,6 +212,28 @@ public final class ClusterBenchmark {
                 round == 0 ? "warming up " : "round " + round + " of " + options.rounds() + ": ";
         String processes = pids.stream().map(String::valueOf).collect(Collectors.joining(", "));
         return phase + combination + (pids.isEmpty() ? "" : " in processes " + processes);
+    }
+
+    /**
+     * Repeats the warm-up while the JIT compilers are busy. They share the processors with the
+     * load, so its rate can be flat for seconds at a third of what it will be.
+     */
+    private void warmUpJvm(Subject subject, Combination combination) throws InterruptedException {
+        long deadline = System.nanoTime() + options.warmUpMax().toNanos() * (JVM_WARM_UPS - 1);
+        double compilingShare;
+        do {
+            long begin = System.nanoTime();
+            long before = compilingNanos();
+            warmUp(subject, combination, 0);
+            compilingShare = (double) (compilingNanos() - before) / (System.nanoTime() - begin);
+        } while (compilingShare > COMPILING_SHARE_MAX && System.nanoTime() - deadline < 0);
+    }
+
+    private static long compilingNanos() {
+        CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();
+        return compilers == null || !compilers.isCompilationTimeMonitoringSupported()
+                ? 0
+                : TimeUnit.MILLISECONDS.toNanos(compilers.getTotalCompilationTime());
     }
 
     private void warmUp(Subject subject, Combination combination, int round)

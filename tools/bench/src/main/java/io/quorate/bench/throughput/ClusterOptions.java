@@ -125,6 +125,12 @@ public abstract class ClusterOptions {
     /** Whether the nodes sync files, so that the speed of the disk matters. */
     public abstract boolean isDurable();
 
+    /** What {@code --set} has given to each combination, in sentences; empty without it. */
+    final List<String> describeSettings() {
+        List<Combination> all = settings.hasFixed() ? combinations() : List.of();
+        return all.stream().map(each -> each.variant().describe(each.nameAmong(all))).toList();
+    }
+
     /** The length of one measurement. */
     public final Duration stretch() {
         return stretch;

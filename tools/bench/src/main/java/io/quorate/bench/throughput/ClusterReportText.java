@@ -11,6 +11,7 @@ import io.quorate.bench.stats.Median;
 import io.quorate.cli.command.Table;
 import java.io.PrintWriter;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -81,7 +82,11 @@ public final class ClusterReportText {
             return;
         }
         Table table = new Table("combination", "fail-over after", "pause ms", "longest");
+        List<Combination> order = report.options().combinations();
         report.failOvers().stream()
+                .sorted(
+                        Comparator.comparing(ClusterReport.FailOver::failure)
+                                .thenComparing(each -> order.indexOf(each.combination())))
                 .collect(
                         groupingBy(
                                 each -> List.of(each.combination(), each.failure().describe()),

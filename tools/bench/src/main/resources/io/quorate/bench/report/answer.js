@@ -5,7 +5,8 @@ function showAnswer({ problems, sentences, findings, choices, caveats }) {
   section("The answer",
     ...problems.map(text => element("p", { class: "answer bad" }, text)),
     ...sentences.map(text => element("p", { class: "answer" }, text)),
-    ...(measured.length === 0 ? [] : [glance(measured.map(findingRow))]));
+    ...(measured.length === 0 ? [] : [glance(measured.map(findingRow)),
+      element("p", { class: "note" }, "The figures are medians. A dot is the mean ratio of the first to the second, and its bar how far that may be off.")]));
   if (choices.length > 0) {
     section("For your config", ...choices.flatMap(({ heading, config }) =>
       [element("p", {}, `${heading}:`), element("pre", {}, config.join("\n"))]));

@@ -42,7 +42,7 @@ function logarithmic(low, high, text = short) {
 // A scale of only these values, evenly spaced.
 function stations(values) {
   const last = Math.max(1, values.length - 1);
-  return { share: value => values.indexOf(value) / last, ticks: values.map(at => ({ at, text: short(at) })) };
+  return { share: value => values.indexOf(value) / last, ticks: values.map(at => ({ at, text: String(at) })) };
 }
 
 // A scale of percentiles, with as much space for 99 to 99.9 as for 90 to 99.

@@ -65,6 +65,17 @@ class AnswerTest {
     }
 
     @Test
+    void saysWhenNoiseMayHideMuch() {
+        Finding.Series wild = new Finding.Series("a", List.of(1.0, 5.0, 2.0));
+        Finding.Series calm = new Finding.Series("b", List.of(2.0, 2.0, 2.0));
+
+        assertThat(
+                        answer(Finding.of(Aspect.CAPACITY, "", wild, calm, 0.99).orElseThrow())
+                                .sentences())
+                .contains("The runs vary too much to rule out a large difference in capacity.");
+    }
+
+    @Test
     void aFailOverThatEndsBeatsOneThatDoesNot() {
         Answer answer = answer(finding(Aspect.PAUSE, Double.POSITIVE_INFINITY, 900));
 

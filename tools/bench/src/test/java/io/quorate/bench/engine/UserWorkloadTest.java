@@ -26,16 +26,16 @@ class UserWorkloadTest {
             package app;
             import io.quorate.api.*;
             import java.io.*;
-            class Words { static String draw(java.util.Random random) { return "w" + random.nextInt(10); } }
+            class Words { static String upper(String word) { return word.toUpperCase(); } }
             class Machine extends TypedStateMachine<String, String> {
                 Machine() { super(Codec.of(String::getBytes, String::new), Codec.STRING); }
-                protected String execute(String word) { return word; }
+                protected String execute(String word) { return Words.upper(word); }
                 protected void save(DataOutputStream out) {}
                 protected void load(DataInputStream in) {}
             }
             class Light implements BenchmarkWorkload<String> {
                 public StateMachine newStateMachine(java.nio.file.Path folder) { return new Machine(); }
-                public String nextCommand(java.util.Random random) { return Words.draw(random); }
+                public String nextCommand(java.util.Random random) { return "w" + random.nextInt(10); }
             }
             class Wrong implements BenchmarkWorkload<Integer> {
                 public StateMachine newStateMachine(java.nio.file.Path folder) { return new Machine(); }

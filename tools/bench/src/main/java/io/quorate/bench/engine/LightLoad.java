@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Submits commands at a follower, one every 10 ms, while its leader fails. */
-final class FailOverLoad implements Target {
+/** Submits commands at one replica, one every 10 ms, while something else happens. */
+final class LightLoad implements Target {
 
-    static final Duration WAIT_MAX = Duration.ofSeconds(20);
+    private static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
     private static final int PER_SECOND = 100;
     private static final long POLL_MILLIS = 10;
@@ -25,29 +25,48 @@ final class FailOverLoad implements Target {
      */
     private static final int BYTES_IN_FLIGHT_MAX = 64 << 10;
 
-    private final Replica follower;
+    private final Replica replica;
     private final Supplier<Bytes> commands;
     private final Timeline timeline = new Timeline();
     private final AtomicInteger bytesInFlight = new AtomicInteger();
 
-    FailOverLoad(Replica follower, Supplier<Bytes> commands) {
-        this.follower = follower;
+    LightLoad(Replica replica, Supplier<Bytes> commands) {
+        this.replica = replica;
         this.commands = commands;
+    }
+
+    /**
+     * Starts the load, and returns it once a command has succeeded.
+     *
+     * @throws IllegalStateException if none does
+     */
+    Load start() throws InterruptedException {
+        long begin = System.nanoTime();
+        Load load = Load.open(this, PER_SECOND);
+        boolean hasSucceeded = false;
+        try {
+            hasSucceeded = awaitWriteBegunFrom(begin, load).isPresent();
+        } finally {
+            if (!hasSucceeded) {
+                load.close();
+            }
+        }
+        if (!hasSucceeded) {
+            throw new IllegalStateException(
+                    "no command succeeds at node "
+                            + replica.id()
+                            + ": "
+                            + load.outcomes().failureReasons());
+        }
+        return load;
     }
 
     /**
      * Returns the longest time without a result, from the failure until a command has succeeded
      * that began after it; infinite if none does within {@link #WAIT_MAX}.
-     *
-     * @throws IllegalStateException if none succeeds before the failure
      */
     double pauseMillis(Runnable failure) throws InterruptedException {
-        long begin = System.nanoTime();
-        try (Load load = Load.open(this, PER_SECOND)) {
-            if (awaitWriteBegunFrom(begin, load).isEmpty()) {
-                throw new IllegalStateException(
-                        "no command succeeds at a follower: " + load.outcomes().failureReasons());
-            }
+        try (Load load = start()) {
             long failing = System.nanoTime();
             failure.run();
             OptionalLong served = awaitWriteBegunFrom(System.nanoTime(), load);
@@ -75,7 +94,7 @@ final class FailOverLoad implements Target {
         bytesInFlight.addAndGet(command.size());
         long begun = System.nanoTime();
         return call.follow(
-                follower.submit(command)
+                replica.submit(command)
                         .thenApply(
                                 outcome -> {
                                     bytesInFlight.addAndGet(-command.size());
@@ -88,6 +107,6 @@ final class FailOverLoad implements Target {
 
     @Override
     public void flush() {
-        follower.flush();
+        replica.flush();
     }
 }
