@@ -18,6 +18,15 @@ final class Callers {
 
     private static final long RETRY_NANOS = 1_000_000;
 
+    /** If a caller took no time, all callers of a closed loop would stay in one batch for ever. */
+    private static final long TURN_NANOS = 10_000;
+
+    /**
+     * An open loop gains one part in this many on the syncs, as real ones are a little late. Else
+     * the two would keep in step.
+     */
+    private static final long DRIFT_PARTS = 200;
+
     /** More would be refused by the engine; they wait here. */
     private static final int IN_FLIGHT_MAX = 8_192;
 
@@ -66,7 +75,7 @@ final class Callers {
     /** Makes a request now, and after each interval until the end. */
     void startOpenLoop(long intervalNanos, long lengthNanos, long countMax) {
         limit(lengthNanos, countMax);
-        requestEvery(intervalNanos);
+        requestEvery(intervalNanos - intervalNanos / DRIFT_PARTS);
     }
 
     /** Keeps this many requests in flight until the end. */
@@ -80,7 +89,7 @@ final class Callers {
 
     /** The callers of a closed loop share one thread. */
     private void requestInTurn() {
-        turnNanos = Math.max(turnNanos, fleet.now()) + Race.TASK_NANOS;
+        turnNanos = Math.max(turnNanos, fleet.now()) + TURN_NANOS;
         fleet.after(
                 turnNanos - fleet.now(),
                 () -> {

@@ -26,11 +26,10 @@ import java.util.Set;
 public final class Race {
 
     /**
-     * The mean time of a task, of a caller's turn, and of waking a thread. If these took none, all
-     * callers of a closed loop would stay in one batch for ever, and no command would meet a sync
-     * that is under way.
+     * The mean time of a task, with the waking of its thread. If tasks took none, commands would
+     * arrive exactly when a sync begins, wherever the round trip is a multiple of its time.
      */
-    static final long TASK_NANOS = 10_000;
+    private static final long TASK_NANOS = 50_000;
 
     private static final Duration SETTLING = Duration.ofSeconds(2);
     private static final long START_NANOS_MAX = 100_000_000;

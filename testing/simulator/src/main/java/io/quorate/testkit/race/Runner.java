@@ -120,11 +120,7 @@ final class Runner extends Computer {
             long syncNanos = race.course().syncNanos().get(index());
             return new TimedStorage(
                     WalStorage.open(disk(), context, Runnable::run, opening),
-                    done ->
-                            race.fleet()
-                                    .after(
-                                            syncNanos + random().exponential(Race.TASK_NANOS),
-                                            () -> run(done)));
+                    done -> race.fleet().after(syncNanos, () -> run(done)));
         }
 
         @Override

@@ -49,7 +49,7 @@ public final class CompareCommand implements Callable<Integer> {
 
     private static final List<String> CAVEATS =
             List.of(
-                    "Not modelled: the work of processors, beyond 10 µs for a task or a caller, so neither a state machine nor the capacity that they allow; the overhead of a transport; jitter and TCP's slow start. 'quorate bench' has the first two.",
+                    "Not modelled: the work of processors, beyond 50 µs for a task and 10 µs for a caller, so neither a state machine nor the capacity that they allow; the overhead of a transport; jitter and TCP's slow start. 'quorate bench' has the first two.",
                     "Callers are at the leader, and find a new one at once. A request counts from when it was due, also during an outage.",
                     "A difference counts if its whole interval of 99 % confidence, over the seeds, is more than 2 % from 1; more --times find smaller ones.");
 
