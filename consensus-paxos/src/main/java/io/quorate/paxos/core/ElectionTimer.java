@@ -119,9 +119,14 @@ final class ElectionTimer {
                 && support.isAllowed(node.self(), Ballot.NONE);
     }
 
-    /** Lets the election timeout end with the next tick. */
-    void expire() {
+    /**
+     * Ends the election timeout now.
+     *
+     * @return whether this node may start phase 1 now
+     */
+    boolean expire(Effects<PaxosMessage> effects) {
         electionAt = clock.now();
+        return onTick(effects);
     }
 
     /** Called when this node promises a new ballot, its own or another's. */

@@ -214,7 +214,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public void onCampaign(int round, Effects<PaxosMessage> effects) {
-        roles.onCampaign(round);
+        roles.onCampaign(round, effects);
     }
 
     @Override

@@ -252,9 +252,12 @@ final class Roles {
         }
     }
 
-    void onCampaign(int round) {
-        if (leader.id().isEmpty() && Priority.takesTurn(round, node.config().priority())) {
-            timer.expire();
+    void onCampaign(int round, Effects<PaxosMessage> effects) {
+        if (leader.id().isEmpty()
+                && !preparing.isRunning()
+                && Priority.takesTurn(round, node.config().priority())
+                && timer.expire(effects)) {
+            prepare(Ballot.NONE, effects);
         }
     }
 

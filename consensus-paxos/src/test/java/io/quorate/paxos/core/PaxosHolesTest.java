@@ -73,6 +73,19 @@ class PaxosHolesTest {
     }
 
     @Test
+    void aFollowerProbesInItsTurnWithoutWaitingForATick() {
+        Bench bench = Bench.of(3);
+        bench.receive(N2, accept(B2, item(1, B2, "a"))).sync();
+        bench.core.onCampaign(0, bench);
+        assertThat(bench.take(Probe.class)).as("while it has a leader").isEmpty();
+
+        bench.core.onLeaderDown(bench);
+        bench.core.onCampaign(0, bench);
+
+        assertThat(bench.take(Probe.class)).hasSize(2);
+    }
+
+    @Test
     void aSilentVoterGetsOnlyProbesAndEverFewer() {
         Bench bench = Bench.of(3);
         leadWith(bench, 1);
