@@ -34,6 +34,10 @@ final class RetryingCall<Q extends Message, A extends Message> {
     private final CompletableFuture<A> result = new CompletableFuture<>();
 
     private int attempts;
+    private int pauses;
+
+    /** Whether the latest attempt is a retry that has followed its failure without a pause. */
+    private boolean isPromptRetry;
 
     /** The configured endpoint that was tried last; empty if none was. */
     private String lastConfigured = "";
@@ -186,7 +190,7 @@ final class RetryingCall<Q extends Message, A extends Message> {
     }
 
     private void chooseRoute(Route failed, KvFailure failure, KvClientException error) {
-        long backoffMillis = calls.backoff(kind.operation).delayMillis(attempts);
+        long backoffMillis = calls.backoff(kind.operation).delayMillis(pauses + 1);
         String leader = failure.detail().getLeaderClientAddress();
         boolean canForward = kind == CallKind.DATA;
         boolean redirectFailed =
@@ -197,7 +201,7 @@ final class RetryingCall<Q extends Message, A extends Message> {
         if (routes.isReachable(leader)) {
             // Back off at every other redirect, so that two nodes that name each other as leader
             // cause no busy loop.
-            schedule(Route.to(leader), attempts % 2 == 1 ? 0 : backoffMillis, error);
+            schedule(Route.to(leader), isPromptRetry ? backoffMillis : 0, error);
         } else if (canForward && KvClientConfig.isEndpoint(leader) && !failed.forwarded()) {
             schedule(Route.through(failed.endpoint()), 0, error);
         } else if (canForward && redirectFailed) {
@@ -215,9 +219,11 @@ final class RetryingCall<Q extends Message, A extends Message> {
             return;
         }
         routes.prefer(next);
-        if (delayMillis == 0) {
+        isPromptRetry = delayMillis == 0;
+        if (isPromptRetry) {
             retry(next, error);
         } else {
+            pauses++;
             calls.pause(delayMillis)
                     .whenComplete(
                             (elapsed, closed) -> {

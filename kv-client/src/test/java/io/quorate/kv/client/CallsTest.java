@@ -120,6 +120,38 @@ class CallsTest {
         }
     }
 
+    /** The call has time for one pause, and not for a second, which is twice as long. */
+    private static Calls callsOfOnePause(String endpoint) {
+        Backoff backoff = new Backoff(Duration.ofSeconds(2), Duration.ofDays(1), false, 10);
+        return new Calls(
+                new KvClientConfig(List.of(endpoint), Duration.ofSeconds(4), true, "scripted")
+                        .withRetryPolicy(RetryPolicy.of(backoff)));
+    }
+
+    @Test
+    void redirectAfterAPauseIsFollowedAtOnce() throws Exception {
+        try (ScriptedNode node = new ScriptedNode("pause:1", sink -> {});
+                ScriptedNode leader = new ScriptedNode("pause:2", sink -> {});
+                Calls calls = callsOfOnePause(node.address())) {
+            node.silences = 1;
+            node.refusal = ledBy(leader.address());
+            assertThat(version(calls).get(50, TimeUnit.SECONDS).getVersion()).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void nodesThatNameEachOtherCauseAPauseOfTheFirstLength() {
+        try (ScriptedNode first = new ScriptedNode("pause:3", sink -> {});
+                ScriptedNode second = new ScriptedNode("pause:4", sink -> {});
+                Calls calls = callsOfOnePause(first.address())) {
+            first.refusal = ledBy(second.address());
+            second.refusal = ledBy(first.address());
+            assertThatThrownBy(() -> version(calls).get(50, TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(KvClientException.class);
+            assertThat(second.versions).hasValue(2);
+        }
+    }
+
     @Test
     void leaderThatComesIntoReachIsAskedItself() throws Exception {
         try (ScriptedNode node = new ScriptedNode("outside:5", sink -> {});
