@@ -96,7 +96,7 @@ public record Finding(
     }
 
     private static String difference(Aspect aspect, double factor) {
-        double share = aspect == Aspect.CAPACITY ? factor - 1 : 1 - 1 / factor;
+        double share = aspect == Aspect.CAPACITY ? factor - 1 : Math.min(0.99, 1 - 1 / factor);
         return String.format(Locale.ROOT, "%.0f %% %s", 100 * share, aspect.comparative);
     }
 
