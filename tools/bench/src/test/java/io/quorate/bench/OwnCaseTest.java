@@ -10,6 +10,7 @@ import io.quorate.api.BenchmarkWorkload;
 import io.quorate.api.Codec;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.cli.Cli;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -159,6 +160,16 @@ class OwnCaseTest {
         assertThat(bytes.get(1))
                 .as("a read under a lease sends nothing")
                 .isLessThan(bytes.get(0) / 2);
+    }
+
+    @Test
+    void compressionGainsNothingOnCommandsThatAreNotTheUsers() throws IOException {
+        String words =
+                "bench --engines=raft --sizes=10000 --outstanding=4 --vary=compression=none,zstd"
+                        + " --seconds=0.3 --warm-up=0 --rounds=1 --fail-over=none --json=";
+
+        assertThat(Cli.run((words + folder.resolve("out.json")).split(" ", -1)).exit()).isZero();
+        assertThat(figures("summaries", "bytesPerOp")).hasSize(2).allMatch(bytes -> bytes > 5_000);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.quorate.api.Bytes;
 import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.cluster.TemporaryFolder;
 import io.quorate.bench.load.Load;
+import io.quorate.bench.load.Noise;
 import io.quorate.bench.load.Outcome;
 import io.quorate.bench.throughput.Agreement;
 import io.quorate.bench.throughput.Combination;
@@ -79,15 +80,10 @@ final class ReplicaCluster implements Subject {
         Cluster<Replica> cluster = new Cluster<>(parts.toString(), replicas, timeout);
         cluster.start();
         if (workload == null) {
-            return new ReplicaCluster(cluster, options, parts, ReplicaCluster::zeros);
+            return new ReplicaCluster(cluster, options, parts, size -> () -> Noise.ofSize(size));
         }
         Supplier<Bytes> own = workload.commands(folder.resolve("encoder"), closer);
         return new ReplicaCluster(cluster, options, parts, size -> own);
-    }
-
-    private static Supplier<Bytes> zeros(int size) {
-        Bytes command = Bytes.wrap(new byte[size]);
-        return () -> command;
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.load.Noise;
 import io.quorate.bench.load.Outcome;
 import io.quorate.bench.load.Target;
 import io.quorate.bench.throughput.Workload;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -47,11 +47,6 @@ final class KeyValueTargets {
     private final Set<Integer> filledSizes = new HashSet<>();
     private final KeysInUse keysInUse = new KeysInUse();
 
-    /**
-     * Each value is a slice of these random bytes at a random offset, so no store can compress it.
-     */
-    private final byte[] noise = new byte[4 << 20];
-
     KeyValueTargets(
             Cluster<?> cluster,
             KvClientConfig config,
@@ -64,7 +59,6 @@ final class KeyValueTargets {
         this.columnFamily = columnFamily;
         this.keys = keys;
         this.readMode = readMode;
-        new Random(1).nextBytes(noise);
         closer.register(() -> clients.forEach(KvClient::close));
     }
 
@@ -97,7 +91,9 @@ final class KeyValueTargets {
                             .mapToObj(
                                     key ->
                                             new Mutation.Put(
-                                                    columnFamily, key(size, key), value(size)))
+                                                    columnFamily,
+                                                    key(size, key),
+                                                    Noise.ofSize(size)))
                             .toArray(Mutation[]::new);
             Outcome outcome = Outcome.of(clients.get(0).commit(Transaction.blind(puts))).join();
             if (!outcome.isDone()) {
@@ -108,11 +104,6 @@ final class KeyValueTargets {
 
     private static Bytes key(int size, int number) {
         return Bytes.utf8(size + "/" + Integer.toHexString(number * SCATTER_FACTOR));
-    }
-
-    private Bytes value(int size) {
-        return Bytes.wrap(
-                noise, ThreadLocalRandom.current().nextInt(noise.length - size + 1), size);
     }
 
     /** Uses the connections in turn. The clients find the leader themselves. */
@@ -143,13 +134,14 @@ final class KeyValueTargets {
             return Outcome.of(
                     transactions
                             ? transact()
-                            : nextClient().put(columnFamily, key(size, nextKey()), value(size)));
+                            : nextClient()
+                                    .put(columnFamily, key(size, nextKey()), Noise.ofSize(size)));
         }
 
         private CompletableFuture<?> transact() {
             int number = keysInUse.acquire(nextKey());
             Bytes key = key(size, number);
-            Bytes value = value(size);
+            Bytes value = Noise.ofSize(size);
             return nextClient()
                     .run(
                             tx ->
