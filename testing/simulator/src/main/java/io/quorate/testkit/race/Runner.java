@@ -35,12 +35,12 @@ final class Runner extends Computer {
     private static final Settings LOG =
             Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "1MiB"));
 
-    private final Race race;
+    private final Race<?> race;
     private final Membership members;
     private int boots;
     private @Nullable Boot boot;
 
-    Runner(Race race, int number, Membership members) {
+    Runner(Race<?> race, int number, Membership members) {
         super(race.fleet(), number - 1);
         this.race = race;
         this.members = members;
