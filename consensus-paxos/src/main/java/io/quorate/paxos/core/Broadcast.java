@@ -5,6 +5,7 @@ import static io.quorate.runtime.Invariant.check;
 import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.CommitNotice;
 import java.util.List;
 
 /**
@@ -17,17 +18,28 @@ final class Broadcast {
     private final long base;
     private final int batchBytes;
     private final Peers peers;
+    private final Clock clock;
+    private final CommitNotice notice;
     private long seq;
     private long announced;
+
+    /** The newest commit position that {@link #notice} knows of. */
+    private long noticed;
+
+    /** Commits up to this slot are announced without waiting for a next value. */
+    private long awaited;
 
     /**
      * @param base the leader proposes in this ballot only in slots above this one
      */
-    Broadcast(long ballot, long base, int batchBytes, Peers peers) {
+    Broadcast(long ballot, long base, PaxosConfig config, Peers peers, Clock clock) {
         this.ballot = ballot;
         this.base = base;
-        this.batchBytes = batchBytes;
+        this.batchBytes = config.batchBytes();
         this.peers = peers;
+        this.clock = clock;
+        // A pause is less than half a heartbeat interval.
+        this.notice = new CommitNotice((config.heartbeatTicks() - 1) / 2);
     }
 
     /**
@@ -51,6 +63,29 @@ final class Broadcast {
     /** Whether all members have been sent a commit position of at least {@code committed}. */
     boolean hasAnnounced(long committed) {
         return announced >= committed;
+    }
+
+    /** Marks the slots up to this one as awaited by other members, which learn of them at once. */
+    void await(long slot) {
+        awaited = Math.max(awaited, slot);
+    }
+
+    /** Called at the end of each batch, with the commit position. */
+    void onCommitted(long committed) {
+        if (committed > Math.max(noticed, announced)) {
+            noticed = committed;
+            notice.onCommitted(clock.now());
+        }
+    }
+
+    /** Whether the commit position needs a heartbeat now; see {@link CommitNotice}. */
+    boolean isNoticeDue(long committed) {
+        return announced < committed && (announced < awaited || notice.isDue(clock.now()));
+    }
+
+    /** The number of upcoming ticks in which no notice becomes due. */
+    long quietTicks() {
+        return notice.quietTicks(clock.now());
     }
 
     /** Sends a heartbeat: no values, only the position up to which all slots are chosen. */
@@ -78,6 +113,7 @@ final class Broadcast {
                 announced);
         seq++;
         announced = committed;
+        notice.onSent(clock.now());
         Accept accept = accept(items, committed);
         for (NodeId peer : peers.ids()) {
             effects.send(peer, accept);

@@ -51,16 +51,16 @@ final class Leadership {
      * @param leasePromise checks whether a voter has promised not to elect another leader for long
      *     enough to support a lease
      */
-    Leadership(Candidate won, PaxosConfig config, NodeId self, LeasePromise leasePromise) {
+    Leadership(Candidate won, NodeState node, LeasePromise leasePromise) {
         this.ballot = won.ballot();
-        this.config = config;
-        this.peers = new Peers(self);
+        this.config = node.config();
+        this.peers = new Peers(node.self());
         this.lease = new LeaderLease(config.electionTicks());
         this.leasePromise = leasePromise;
         this.configuration = won.configuration();
         this.quorums = configuration.quorums();
-        this.flights = new Flights(self, quorums);
-        this.broadcast = new Broadcast(ballot, won.base(), config.batchBytes(), peers);
+        this.flights = new Flights(node.self(), quorums);
+        this.broadcast = new Broadcast(ballot, won.base(), config, peers, node.clock());
     }
 
     long ballot() {
@@ -221,6 +221,9 @@ final class Leadership {
         check(next == null, "proposals in bounds: slot %d, members change above %d", slot, floor);
         flights.add(item, now);
         unsent.add(item);
+        if (value.kind() != Value.Kind.COMMAND) {
+            broadcast.await(slot);
+        }
         if (value.kind() == Value.Kind.CONFIGURATION) {
             next = Configuration.decode(slot, value.payload());
             check(
@@ -252,9 +255,10 @@ final class Leadership {
     /**
      * Accepts the unsent proposals at this node's own acceptor, and sends them to the peers. Reads
      * get a heartbeat of their own, whose reply waits for no sync. So does a commit position that
-     * no value announces.
+     * no value announces in time.
      */
     void flush(Acceptor acceptor, Effects<PaxosMessage> effects) {
+        broadcast.onCommitted(committed());
         if (reads.needRound(broadcast.seq())) {
             broadcast.send(committed(), effects);
         }
@@ -264,9 +268,19 @@ final class Leadership {
             List<Long> own = acceptor.acceptOwn(ballot, items, effects);
             flights.acceptedHere(own, acceptor.newestLsn());
             broadcast.send(items, committed(), flights, effects);
-        } else if (!broadcast.hasAnnounced(committed())) {
+        } else if (broadcast.isNoticeDue(committed())) {
             broadcast.send(committed(), effects);
         }
+    }
+
+    /** Announces the proposals so far as soon as they are chosen, since a member waits for them. */
+    void announcePromptly() {
+        broadcast.await(nextSlot - 1);
+    }
+
+    /** The number of upcoming ticks in which {@link #flush} has nothing to send. */
+    long quietTicks() {
+        return broadcast.quietTicks();
     }
 
     void heartbeat(Effects<PaxosMessage> effects) {

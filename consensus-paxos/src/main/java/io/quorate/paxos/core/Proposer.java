@@ -173,7 +173,9 @@ final class Proposer {
     long quietTicks() {
         long now = node.clock().now();
         int heartbeat = pace.intervalTicks(now);
-        return isChanging() ? 0 : heartbeat - 1 - now % heartbeat;
+        return isChanging()
+                ? 0
+                : Math.min(heartbeat - 1 - now % heartbeat, leadership.quietTicks());
     }
 
     /** Whether the ballot, the leader or the members are about to change. */
@@ -263,6 +265,9 @@ final class Proposer {
         assign(effects);
         if (hasWork()) {
             pace.busy(node.clock().now());
+        }
+        if (transfer.isRunning()) {
+            leadership.announcePromptly();
         }
         leadership.startReads(learner.decided());
         leadership.flush(node.acceptor(), effects);

@@ -135,6 +135,7 @@ final class Reads {
     }
 
     void onQuorumRead(NodeId from, QuorumRead request, Effects<PaxosMessage> effects) {
+        leader.own().ifPresent(Leadership::announcePromptly);
         effects.send(from, new QuorumReadReply(request.bootId(), request.id(), newestAccepted()));
     }
 

@@ -157,7 +157,7 @@ final class Roles {
             node.learner().observeDecided(won.base());
             return;
         }
-        Leadership started = new Leadership(won, node.config(), node.self(), leasePromise);
+        Leadership started = new Leadership(won, node, leasePromise);
         started.enter(won, plan, now);
         proposer = new Proposer(node, started, transfer, takeover, memberChange, reads, pace);
         leader.becomes(started);

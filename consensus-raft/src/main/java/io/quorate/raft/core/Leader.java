@@ -12,6 +12,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.CommitNotice;
 import io.quorate.runtime.core.HeartbeatPace;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,9 @@ import java.util.function.ToLongFunction;
  */
 final class Leader implements Role {
 
+    /** For {@link CommitNotice}. Two ticks enclose at least one whole interval. */
+    private static final int PAUSE_TICKS = 2;
+
     private final RaftNode node;
     private final RaftLog log;
     private final Replication replication;
@@ -34,7 +38,7 @@ final class Leader implements Role {
     private final LeadershipTransfer transfer;
     private final PriorityTakeover takeover;
     private final HeartbeatPace pace;
-    private final CommitNotice notice;
+    private final CommitNotice notice = new CommitNotice(PAUSE_TICKS);
     private final long ownTerm;
     private final long firstIndexOfTerm;
     private long uncommittedBytes;
@@ -53,7 +57,6 @@ final class Leader implements Role {
         this.pace =
                 new HeartbeatPace(
                         node.duration(1), timing.heartbeatTicks(), timing.electionTicksMin());
-        this.notice = new CommitNotice(timing.heartbeatTicks());
         this.ownTerm = node.term();
         this.firstIndexOfTerm = log.lastIndex() + 1;
         long lastTerm = log.lastTerm();
@@ -141,7 +144,7 @@ final class Leader implements Role {
 
     private void heartbeat(Effects<RaftMessage> effects) {
         replication.heartbeat(effects);
-        notice.onSent();
+        notice.onSent(node.now());
     }
 
     @Override
@@ -152,9 +155,7 @@ final class Leader implements Role {
     @Override
     public long quietTicks() {
         long untilHeartbeat = (long) pace.intervalTicks(node.now()) - sinceHeartbeatTicks;
-        return hasOpenRequests()
-                ? 0
-                : Math.min(untilHeartbeat, Math.max(1, notice.ticksLeft(node.now()))) - 1;
+        return hasOpenRequests() ? 0 : Math.min(untilHeartbeat - 1, notice.quietTicks(node.now()));
     }
 
     @Override
@@ -236,7 +237,10 @@ final class Leader implements Role {
         for (long i = Math.max(before, log.baseIndex()) + 1; i <= node.commitIndex(); i++) {
             uncommittedBytes -= log.size(i);
         }
-        notice.onCommitted(node.now());
+        // Regular heartbeats that are no further apart than a pause need no help.
+        if (node.config().timing().heartbeatTicks() > PAUSE_TICKS) {
+            notice.onCommitted(node.now());
+        }
         membership.advance(effects);
     }
 
@@ -278,11 +282,11 @@ final class Leader implements Role {
             reads.startRound(node.commitIndex(), replication.nextSequence());
             confirmReads(effects);
             replication.sendEmpty(effects);
-            notice.onSent();
+            notice.onSent(node.now());
         }
         if (replication.sendNew(effects)) {
-            notice.onSent();
-        } else if (notice.ticksLeft(node.now()) <= 0) {
+            notice.onSent(node.now());
+        } else if (notice.isDue(node.now())) {
             heartbeat(effects);
         }
         transfer.proceed(effects);

@@ -6,7 +6,8 @@
  * <p>Begin at the part that your protocol needs:
  *
  * <ul>
- *   <li>Heartbeats, and idle groups: {@link HeartbeatPace}, {@link IdleTicks}.
+ *   <li>Heartbeats, and idle groups: {@link HeartbeatPace}, {@link CommitNotice}, {@link
+ *       IdleTicks}.
  *   <li>Elections: {@link ElectionBackoff} lengthens the timeouts after failed ones. {@link
  *       Priority} and {@link TakeoverPause} decide which node should lead.
  *   <li>Read leases: {@link LeaderLease}, {@link LeasePromise}, {@link LeaseSettings}.

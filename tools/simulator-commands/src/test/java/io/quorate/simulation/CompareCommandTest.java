@@ -77,6 +77,18 @@ class CompareCommandTest {
                 .allSatisfy(millis -> assertThat(millis).isBetween(41.0, 42.5));
     }
 
+    /** One message to each follower and its reply, and a few heartbeats. */
+    @Test
+    void aCommandCostsFourMessagesWithEitherEngine() {
+        JsonObject report = json("--course=plain --times=1");
+
+        assertThat(figures(report, 0, "messagesPerCommand").values())
+                .hasSize(2)
+                .allSatisfy(messages -> assertThat(messages).isBetween(3.5, 4.1));
+        assertThat(figures(report, 0, "bytesPerCommand").values())
+                .allSatisfy(bytes -> assertThat(bytes).isBetween(200.0, 330.0));
+    }
+
     @Test
     void commandsThatWaitDuringAnOutageCount() {
         JsonObject report = json("--course=fail-over-silent --times=1");
