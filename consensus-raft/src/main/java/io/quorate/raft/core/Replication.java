@@ -16,7 +16,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Replicates the leader's log to all other members. */
+/**
+ * Replicates the leader's log to all other members.
+ *
+ * <p>Messages leave in rounds, of at most one for each peer, which share a sequence number. Peers
+ * that are equally far get the same message, which the host then encodes once.
+ */
 final class Replication {
 
     private final RaftNode node;
@@ -25,6 +30,9 @@ final class Replication {
     private final Map<NodeId, Progress> peers = new TreeMap<>();
     private long sessions;
     private long sequence;
+
+    /** The newest message of the current round. */
+    private @Nullable AppendEntries previous;
 
     Replication(RaftNode node) {
         this.node = node;
@@ -36,6 +44,7 @@ final class Replication {
     void membersChanged() {
         Configuration configuration = node.configuration();
         peers.keySet().removeIf(id -> !configuration.contains(id));
+        sessions++;
         configuration
                 .membership()
                 .members()
@@ -49,7 +58,6 @@ final class Replication {
     }
 
     private Progress newSession(long nextIndex) {
-        sessions++;
         return new Progress(sessions, nextIndex, node.now());
     }
 
@@ -182,11 +190,17 @@ final class Replication {
      */
     void heartbeat(Effects<RaftMessage> effects) {
         peers.forEach((id, progress) -> send(id, progress, true, effects));
+        endRound();
     }
 
     /** Sends each peer a message without entries, whose reply waits for no sync. */
     void sendEmpty(Effects<RaftMessage> effects) {
         peers.forEach((id, progress) -> sendEmpty(id, progress, effects));
+        endRound();
+    }
+
+    private void endRound() {
+        previous = null;
     }
 
     private void sendEmpty(NodeId to, Progress progress, Effects<RaftMessage> effects) {
@@ -207,17 +221,26 @@ final class Replication {
      * whether every peer got some.
      */
     boolean sendNew(Effects<RaftMessage> effects) {
-        boolean reachesAll = true;
-        for (Map.Entry<NodeId, Progress> peer : peers.entrySet()) {
-            Progress progress = peer.getValue();
-            long before = sequence;
-            boolean more = true;
-            while (more && progress.nextIndex() <= log.lastIndex()) {
-                more = send(peer.getKey(), progress, false, effects);
-            }
-            reachesAll &= sequence > before;
+        int sent = sendNextBatches(effects);
+        boolean reachesAll = sent == peers.size();
+        while (sent > 0) {
+            sent = sendNextBatches(effects);
         }
         return reachesAll;
+    }
+
+    /** Sends one round of entries, and returns how many peers got some. */
+    private int sendNextBatches(Effects<RaftMessage> effects) {
+        int sent = 0;
+        for (Map.Entry<NodeId, Progress> peer : peers.entrySet()) {
+            Progress progress = peer.getValue();
+            if (progress.nextIndex() <= log.lastIndex()
+                    && send(peer.getKey(), progress, false, effects)) {
+                sent++;
+            }
+        }
+        endRound();
+        return sent;
     }
 
     /**
@@ -275,16 +298,20 @@ final class Replication {
             long leaderCommit,
             List<Entry> entries,
             Effects<RaftMessage> effects) {
-        sequence++;
-        new AppendEntries(
+        if (previous == null) {
+            sequence++;
+        }
+        AppendEntries append =
+                new AppendEntries(
                         node.term(),
                         prevIndex,
                         prevTerm,
                         leaderCommit,
                         entries,
                         progress.session(),
-                        sequence)
-                .sendTo(to, effects);
+                        sequence);
+        previous = append.equals(previous) ? previous : append;
+        previous.sendTo(to, effects);
         if (!entries.isEmpty()) {
             long bytes = 0;
             for (Entry entry : entries) {
@@ -320,6 +347,7 @@ final class Replication {
                     node.commitIndex(),
                     entries,
                     effects);
+            endRound();
         }
     }
 
@@ -356,6 +384,7 @@ final class Replication {
                     EngineEvent.Kind.PROTOCOL,
                     node.commitIndex(),
                     "node " + from + " has lost entries it had; it starts from the beginning");
+            sessions++;
             Progress restarted = newSession(Math.min(reply.conflictIndex(), log.lastIndex()) + 1);
             restarted.onReply(reply.sequence(), reply.priority(), node.now());
             peers.put(from, restarted);
