@@ -35,6 +35,12 @@ final class OpenRequests<M> implements RequestEffect.Handler {
     private long lastId;
     private boolean leasesEnd;
 
+    /**
+     * The request that the linearizable reads of the current batch share; 0 if there is none yet.
+     * They all arrived before the batch began, so its read index is fresh enough for each.
+     */
+    private long sharedReadId;
+
     OpenRequests(
             Loop<M> loop,
             ApplyPipeline pipeline,
@@ -100,10 +106,8 @@ final class OpenRequests<M> implements RequestEffect.Handler {
         return new Work() {
             @Override
             public void run() {
-                long id = nextId();
                 counters.add(Count.READS);
-                reads.add(id, outcome, deadlineNanos);
-                loop.step(new Input.ReadRequested<>(id, mode.get()));
+                beginRead(mode.get(), deadlineNanos, outcome);
             }
 
             @Override
@@ -111,6 +115,19 @@ final class OpenRequests<M> implements RequestEffect.Handler {
                 outcome.complete(new ReadResult.Refused(why));
             }
         };
+    }
+
+    private void beginRead(
+            ReadMode mode, long deadlineNanos, CompletableFuture<ReadResult> outcome) {
+        boolean isShared = mode instanceof ReadMode.Linearizable;
+        if (isShared && sharedReadId != 0) {
+            reads.add(sharedReadId, outcome, deadlineNanos);
+            return;
+        }
+        long id = nextId();
+        sharedReadId = isShared ? id : sharedReadId;
+        reads.add(id, outcome, deadlineNanos);
+        loop.step(new Input.ReadRequested<>(id, mode));
     }
 
     /**
@@ -165,12 +182,13 @@ final class OpenRequests<M> implements RequestEffect.Handler {
     }
 
     /**
-     * Executes the core's effects on requests, in order.
+     * Ends a batch, and executes the core's effects on requests, in order.
      *
      * @param leasesEnded whether the same batch of effects revoked all leases; this includes the
      *     leases of the reads in {@code requestEffects}
      */
     void execute(List<RequestEffect> requestEffects, boolean leasesEnded) {
+        sharedReadId = 0;
         leasesEnd = leasesEnded;
         for (RequestEffect effect : requestEffects) {
             effect.dispatch(this);

@@ -1,5 +1,6 @@
 package io.quorate.runtime.host;
 
+import io.quorate.api.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadResult;
 import java.time.Duration;
@@ -15,11 +16,20 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The reads of this node that have no outcome yet. A read first waits for its read index from the
- * core, and then for the state machine to apply that position.
+ * core, and then for the state machine to apply that position. Several reads may share one request
+ * to the core.
  */
 final class ReadTable {
 
-    private record Pending(CompletableFuture<ReadResult> outcome, long deadlineNanos) {}
+    /** The reads of one request, with the deadline of the newest. */
+    private static final class Pending {
+        private final List<CompletableFuture<ReadResult>> outcomes = new ArrayList<>();
+        private long deadlineNanos;
+
+        void complete(ReadResult result) {
+            Burst.run(() -> outcomes.forEach(outcome -> outcome.complete(result)));
+        }
+    }
 
     private record Released(long position, long id, BooleanSupplier lease) {}
 
@@ -33,8 +43,11 @@ final class ReadTable {
         this.timeout = timeout;
     }
 
+    /** Adds a read to the request with this ID. */
     void add(long id, CompletableFuture<ReadResult> outcome, long deadlineNanos) {
-        pending.put(id, new Pending(outcome, deadlineNanos));
+        Pending request = pending.computeIfAbsent(id, absent -> new Pending());
+        request.outcomes.add(outcome);
+        request.deadlineNanos = deadlineNanos;
     }
 
     boolean isEmpty() {
@@ -70,18 +83,16 @@ final class ReadTable {
             return;
         }
         if (released.lease().getAsBoolean()) {
-            read.outcome().complete(new ReadResult.Ready(released.position(), released.lease()));
+            read.complete(new ReadResult.Ready(released.position(), released.lease()));
         } else {
-            read.outcome()
-                    .complete(
-                            new ReadResult.Refused(new ConsensusError.NotLeader(Optional.empty())));
+            read.complete(new ReadResult.Refused(new ConsensusError.NotLeader(Optional.empty())));
         }
     }
 
     void refuse(long id, ConsensusError why) {
         Pending read = pending.remove(id);
         if (read != null) {
-            read.outcome().complete(new ReadResult.Refused(why));
+            read.complete(new ReadResult.Refused(why));
         }
     }
 
@@ -90,11 +101,11 @@ final class ReadTable {
         Iterator<Pending> reads = pending.values().iterator();
         while (reads.hasNext()) {
             Pending oldest = reads.next();
-            if (oldest.deadlineNanos() - nowNanos > 0) {
+            if (oldest.deadlineNanos - nowNanos > 0) {
                 break;
             }
             reads.remove();
-            oldest.outcome().complete(new ReadResult.Refused(new ConsensusError.Timeout(timeout)));
+            oldest.complete(new ReadResult.Refused(new ConsensusError.Timeout(timeout)));
         }
         if (pending.isEmpty()) {
             released.clear();
@@ -105,6 +116,6 @@ final class ReadTable {
         List<Pending> open = new ArrayList<>(pending.values());
         pending.clear();
         released.clear();
-        open.forEach(read -> read.outcome().complete(new ReadResult.Refused(why)));
+        open.forEach(read -> read.complete(new ReadResult.Refused(why)));
     }
 }
