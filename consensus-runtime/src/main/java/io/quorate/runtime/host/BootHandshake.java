@@ -180,15 +180,17 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Whether this node may send protocol messages to {@code peer}. If not, schedules an
-     * introduction to that peer.
+     * Whether this node may send protocol messages to {@code peer}. If not, introduces this node to
+     * that peer, at most once between two retries.
      */
     @Override
     public boolean maySendTo(NodeId peer) {
         boolean known = isKnownTo(peer);
         if (!known) {
-            toIntroduceTo.add(peer);
             counters.add(Count.MESSAGES_WITHHELD);
+            if (toIntroduceTo.add(peer) && !knownTo.contains(peer)) {
+                introduce(peer);
+            }
         }
         return known;
     }

@@ -22,9 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: a message is sent only when the log is durable up to its {@code afterLsn}.
  *
  * <p>Invariant: no message is sent to a peer that has not acknowledged this node's boot (see {@link
- * BootHandshake}). Such a message is dropped. After an engine change, the newest such message for
- * each peer is instead kept until the acknowledgement arrives, because clients are waiting for the
- * new engine's first election.
+ * BootHandshake}). The newest such message for each peer is kept until the acknowledgement
+ * arrives, since an election may wait for it; older ones are dropped.
  *
  * @param <M> the core's messages
  */
@@ -110,9 +109,7 @@ final class Outbox<M> {
      */
     private void send(Outgoing<M> outgoing) {
         if (!handshake.maySendTo(outgoing.to())) {
-            if (context.generation() > 0) {
-                withheld.put(outgoing.to(), outgoing);
-            }
+            withheld.put(outgoing.to(), outgoing);
             return;
         }
         if (outgoing.message() != encoded) {

@@ -113,9 +113,20 @@ class BootHandshakeTest {
             assertThat(rig.engine.counters()).containsEntry("messages_withheld", 1L);
             rig.lanes.pass(Rig.TICK.toNanos());
             assertThat(handshake(rig)).contains(new Introduction(mine(1, Rig.OPENING, 0), NO_BOOT));
-            rig.isKnown();
             asks(rig);
-            assertThat(rig.messages()).containsExactly("2:answer");
+            assertThat(rig.sent).isEmpty();
+            rig.isKnown();
+            assertThat(rig.messages()).as("the newest of those withheld").containsExactly("2:answer");
+        }
+    }
+
+    @Test
+    void theFirstMessageToAPeerIntroducesThisBootWithoutWaitingForATick() {
+        try (Rig rig = unknown()) {
+            asks(rig);
+            asks(rig);
+            assertThat(handshake(rig))
+                    .containsExactly(new Introduction(mine(1, Rig.OPENING, 0), NO_BOOT));
         }
     }
 

@@ -82,11 +82,18 @@ class CompareCommandTest {
     void aCommandCostsFourMessagesWithEitherEngine() {
         JsonObject report = json("--course=plain --times=1");
 
-        assertThat(figures(report, 0, "messagesPerCommand").values())
+        assertThat(figures(report, 0, "messages").values())
                 .hasSize(2)
                 .allSatisfy(messages -> assertThat(messages).isBetween(3.5, 4.1));
-        assertThat(figures(report, 0, "bytesPerCommand").values())
+        assertThat(figures(report, 0, "bytes").values())
                 .allSatisfy(bytes -> assertThat(bytes).isBetween(200.0, 330.0));
+    }
+
+    @Test
+    void newMembersElectWithoutWaitingForATimeout() {
+        JsonObject report = json("--course=replace-all --times=1");
+
+        assertThat(figures(report, 0, "pauseMillis").values()).allMatch(millis -> millis < 200);
     }
 
     @Test
