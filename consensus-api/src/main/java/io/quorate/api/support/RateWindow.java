@@ -23,7 +23,12 @@ public final class RateWindow {
      * @param floor what may be in flight although nothing has succeeded
      */
     public boolean hasRoom(long floor, long nowNanos) {
-        return inFlight < floor || inFlight < stretch * succeeded.get(nowNanos);
+        return inFlight < floor || inFlight < size(nowNanos);
+    }
+
+    /** What may be in flight because of the recent successes. */
+    public double size(long nowNanos) {
+        return stretch * succeeded.get(nowNanos);
     }
 
     /** Allows for a time in flight beyond the horizon, such as that on a long link. */

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: a message is sent only when the log is durable up to its {@code afterLsn}.
  *
  * <p>Invariant: no message is sent to a peer that has not acknowledged this node's boot (see {@link
- * BootHandshake}). The newest such message for each peer is kept until the acknowledgement
- * arrives, since an election may wait for it; older ones are dropped.
+ * BootHandshake}). The newest such message for each peer is kept until the acknowledgement arrives,
+ * since an election may wait for it; older ones are dropped.
  *
  * @param <M> the core's messages
  */

@@ -116,7 +116,9 @@ class BootHandshakeTest {
             asks(rig);
             assertThat(rig.sent).isEmpty();
             rig.isKnown();
-            assertThat(rig.messages()).as("the newest of those withheld").containsExactly("2:answer");
+            assertThat(rig.messages())
+                    .as("the newest of those withheld")
+                    .containsExactly("2:answer");
         }
     }
 

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -143,7 +144,7 @@ final class RequestBatcher {
 
     private final CallLoop loop;
     private final Destination destination;
-    private final int bytesMax;
+    private final IntSupplier bytesMax;
     private final BatchPacer pacer;
     private final RateWindow window = new RateWindow(Duration.ofSeconds(1));
     private final LongSupplier roundTripNanos;
@@ -175,7 +176,7 @@ final class RequestBatcher {
      */
     RequestBatcher(
             CallLoop loop,
-            int bytesMax,
+            IntSupplier bytesMax,
             BufferLimit buffers,
             Destination destination,
             BooleanSupplier mayOverlap,
@@ -276,6 +277,7 @@ final class RequestBatcher {
         inFlight.forEach(batch -> batch.jobs.forEach(job -> taken.add(job.scope)));
         List<Job> batch = new ArrayList<>();
         long bytes = 0;
+        int batchBytesMax = bytesMax.getAsInt();
         window.extendBy(3 * roundTripNanos.getAsLong());
         long now = loop.nanoTime();
         while (!waiting.isEmpty()
@@ -285,7 +287,7 @@ final class RequestBatcher {
             if (!batch.isEmpty()
                     && (batch.get(0).goesAlone
                             || batch.size() == BATCH_REQUESTS_MAX
-                            || bytes > bytesMax)) {
+                            || bytes > batchBytesMax)) {
                 break;
             }
             window.onSent(1);

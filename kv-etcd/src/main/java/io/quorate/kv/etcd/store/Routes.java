@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
 /** Sends requests to the program. Each kind has its own batcher, so none waits for another. */
@@ -89,7 +90,11 @@ final class Routes {
 
     private RequestBatcher writing(
             CallLoop loop, ProgramCalls program, BooleanSupplier mayOverlap) {
-        return viaLeader(loop, requests -> program.write(new Write(requests)), mayOverlap);
+        return batcher(
+                loop,
+                leader(requests -> program.write(new Write(requests))),
+                mayOverlap,
+                program::writeBytesMax);
     }
 
     private RequestBatcher reading(
@@ -104,16 +109,18 @@ final class Routes {
             CallLoop loop,
             Function<RequestBatch, CompletionStage<ByteString>> program,
             BooleanSupplier mayOverlap) {
-        return batcher(
-                loop,
-                requests ->
-                        program.apply(requests)
-                                .thenApply(
-                                        reply ->
-                                                decode(
-                                                        Bytes.wrap(reply.toByteArray()),
-                                                        revisions::observeLinearizable)),
-                mayOverlap);
+        return batcher(loop, leader(program), mayOverlap);
+    }
+
+    private RequestBatcher.Destination leader(
+            Function<RequestBatch, CompletionStage<ByteString>> program) {
+        return requests ->
+                program.apply(requests)
+                        .thenApply(
+                                reply ->
+                                        decode(
+                                                Bytes.wrap(reply.toByteArray()),
+                                                revisions::observeLinearizable));
     }
 
     private record Write(RequestBatch requests) implements BatchedWrite {
@@ -179,10 +186,26 @@ final class Routes {
 
     private RequestBatcher batcher(
             CallLoop loop, RequestBatcher.Destination destination, BooleanSupplier mayOverlap) {
+        return batcher(loop, destination, mayOverlap, IntUnaryOperator.identity());
+    }
+
+    /**
+     * @param batchBytes gives the size of the next batch, from the limit
+     */
+    private RequestBatcher batcher(
+            CallLoop loop,
+            RequestBatcher.Destination destination,
+            BooleanSupplier mayOverlap,
+            IntUnaryOperator batchBytes) {
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
         RequestBatcher batcher =
                 new RequestBatcher(
-                        loop, bytesMax, buffers, destination, mayOverlap, node::roundTripNanos);
+                        loop,
+                        () -> batchBytes.applyAsInt(bytesMax),
+                        buffers,
+                        destination,
+                        mayOverlap,
+                        node::roundTripNanos);
         all.add(batcher);
         return batcher;
     }

@@ -59,7 +59,7 @@ class FailuresTest {
         RequestBatcher batcher =
                 new RequestBatcher(
                         CallLoop.of(loop, System::nanoTime),
-                        1_000,
+                        () -> 1_000,
                         new BufferLimit(1 << 20, System::nanoTime),
                         requests -> CompletableFuture.supplyAsync(this::fail, loop),
                         () -> false,

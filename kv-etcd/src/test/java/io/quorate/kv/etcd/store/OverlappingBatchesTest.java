@@ -20,7 +20,7 @@ class OverlappingBatchesTest {
     private final VirtualNode node = new VirtualNode();
     private final List<CompletableFuture<Reply>> calls = new ArrayList<>();
     private final RequestBatcher batcher =
-            new RequestBatcher(node, 1_000, node.buffers, this::call, () -> true, () -> 0);
+            new RequestBatcher(node, () -> 1_000, node.buffers, this::call, () -> true, () -> 0);
 
     private CompletableFuture<Reply> call(RequestBatch requests) {
         calls.add(new CompletableFuture<>());

@@ -20,7 +20,7 @@ class OverloadedBatcherTest {
 
     /** Each batch has room for one request. */
     private final RequestBatcher batcher =
-            new RequestBatcher(node, 1, node.buffers, this::call, () -> false, () -> 0);
+            new RequestBatcher(node, () -> 1, node.buffers, this::call, () -> false, () -> 0);
 
     private CompletableFuture<Reply> call(RequestBatch requests) {
         calls.add(new CompletableFuture<>());

@@ -45,7 +45,10 @@ public final class ProgramCalls {
     private static final Duration SETTLING_TIMEOUT = Duration.ofMinutes(4);
 
     private static final long NO_SESSION = 0;
-    private static final int WINDOW_BYTES_MIN = 128 << 10;
+    private static final int WINDOW_BYTES_MIN = 512 << 10;
+
+    /** Each hop passes a batch on only when it has all of it, so one batch keeps one link busy. */
+    private static final int BATCHES_PER_WINDOW = 4;
 
     private final KvService service;
     private final CallLoop loop;
@@ -109,6 +112,12 @@ public final class ProgramCalls {
     /** Internal. As {@link #mayOverlap}, for a write, which also needs room on the link. */
     public boolean mayOverlapWrites() {
         return mayOverlap() && window.hasRoom(WINDOW_BYTES_MIN, loop.nanoTime());
+    }
+
+    /** Internal. The size for the next batch of writes, which follows the link up to a limit. */
+    public int writeBytesMax(int limit) {
+        double windowBytes = Math.max(WINDOW_BYTES_MIN, window.size(loop.nanoTime()));
+        return (int) Math.min(limit, windowBytes / BATCHES_PER_WINDOW);
     }
 
     private <Q extends Message, A extends Message> CompletionStage<A> attempt(

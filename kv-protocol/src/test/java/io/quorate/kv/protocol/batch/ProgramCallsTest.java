@@ -123,6 +123,22 @@ class ProgramCallsTest {
     }
 
     @Test
+    void batchesAreAQuarterOfWhatHasSucceededLately() {
+        int limit = 512 << 10;
+        assertThat(calls.writeBytesMax(limit)).isEqualTo(128 << 10);
+        batch.requests.add("c".repeat(1 << 20));
+        sendInSession();
+        assertThat(calls.mayOverlapWrites()).isFalse();
+
+        service.answer(1, 8);
+
+        assertThat(calls.writeBytesMax(limit)).isBetween(256 << 10, 257 << 10);
+        assertThat(calls.writeBytesMax(1_000)).isEqualTo(1_000);
+        service.nanos += TimeUnit.SECONDS.toNanos(10);
+        assertThat(calls.writeBytesMax(limit)).isEqualTo(128 << 10);
+    }
+
+    @Test
     void writeWaitsUntilNoneThatWasGivenUpCanRun() {
         sendInSession();
         calls.write(new Batch());

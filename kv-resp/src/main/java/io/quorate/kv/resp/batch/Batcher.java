@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +35,7 @@ final class Batcher {
 
     private final BatchPacer pacer;
     private final Access access;
-    private final int bytesMax;
+    private final IntSupplier bytesMax;
     private final Function<Batch, CompletionStage<ByteString>> program;
     private final Deque<Pipeline> waiting = new ArrayDeque<>();
 
@@ -47,7 +48,7 @@ final class Batcher {
     Batcher(
             CallLoop loop,
             Access access,
-            int bytesMax,
+            IntSupplier bytesMax,
             Function<Batch, CompletionStage<ByteString>> program,
             BooleanSupplier mayOverlap) {
         this.pacer = new BatchPacer(loop, this::send, mayOverlap);
@@ -73,7 +74,7 @@ final class Batcher {
 
     private boolean send() {
         expected.clear();
-        Batch batch = gather(bytesMax);
+        Batch batch = gather(bytesMax.getAsInt());
         if (batch.size() == 0) {
             return false;
         }

@@ -53,19 +53,24 @@ public final class Batchers {
         ProgramCalls calls = kind.apply(failedCalls, loop);
 
         this.writes =
-                new Batcher(loop, Access.WRITE, bytesMax, calls::write, calls::mayOverlapWrites);
+                new Batcher(
+                        loop,
+                        Access.WRITE,
+                        () -> calls.writeBytesMax(bytesMax),
+                        calls::write,
+                        calls::mayOverlapWrites);
         this.reads =
                 new Batcher(
                         loop,
                         Access.READ,
-                        bytesMax,
+                        () -> bytesMax,
                         batch -> calls.query(batch.call()),
                         calls::mayOverlap);
         this.searches =
                 new Batcher(
                         loop,
                         Access.SEARCH,
-                        bytesMax,
+                        () -> bytesMax,
                         batch -> calls.search(batch.call()),
                         () -> false);
         LargeCall.Route route =
@@ -79,7 +84,7 @@ public final class Batchers {
                 new Batcher(
                         loop,
                         Access.LARGE,
-                        bytesMax,
+                        () -> bytesMax,
                         batch -> new LargeCall(route, batch).start(),
                         () -> false);
     }

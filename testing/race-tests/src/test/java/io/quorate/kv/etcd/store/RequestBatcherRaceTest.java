@@ -91,7 +91,7 @@ class RequestBatcherRaceTest {
         final RequestBatcher batcher =
                 new RequestBatcher(
                         loop,
-                        1 << 10,
+                        () -> 1 << 10,
                         buffers,
                         batch -> CompletableFuture.supplyAsync(() -> reply(batch), loop),
                         () -> false,
