@@ -19,6 +19,7 @@ import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -185,10 +186,10 @@ public final class ProgramCalls {
      */
     public CompletionStage<ByteString> write(BatchedWrite call) {
         Session session = idle.isEmpty() ? new Session() : idle.pop();
-        WriteAttempts write = new WriteAttempts(session, call);
+        WriteAttempts write = new WriteAttempts(session, call, fence());
         int bytes = write.call.getSerializedSize();
         window.onSent(bytes);
-        return fence().thenCompose(done -> write(write))
+        return write(write)
                 .whenComplete(
                         (reply, failure) -> {
                             if (failure == null) {
@@ -208,20 +209,19 @@ public final class ProgramCalls {
 
     /** Ends the sessions of the writes that were given up, which rejects any late copy. */
     private CompletionStage<Void> fence() {
-        if (unfenced.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+        CompletionStage<Void> all = CompletableFuture.completedFuture(null);
+        for (long session : List.copyOf(unfenced)) {
+            all = all.thenAcceptBoth(end(session), (earlier, ended) -> unfenced.remove(session));
         }
-        long session = unfenced.iterator().next();
+        return all;
+    }
+
+    private CompletionStage<WriteReply> end(long session) {
         WriteRequest request =
                 WriteRequest.newBuilder()
                         .setEndSession(EndSession.newBuilder().setSession(session))
                         .build();
-        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request))
-                .thenCompose(
-                        ended -> {
-                            unfenced.remove(session);
-                            return fence();
-                        });
+        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request));
     }
 
     private CompletionStage<ByteString> write(WriteAttempts write) {
@@ -265,7 +265,8 @@ public final class ProgramCalls {
     }
 
     private CompletionStage<ByteString> inSession(WriteAttempts write) {
-        return HedgedCall.write(loop, unknownTimeout, write)
+        return write.fence
+                .thenCompose(fenced -> HedgedCall.write(loop, unknownTimeout, write))
                 .thenApply(
                         reply -> {
                             write.session.renewedNanos = loop.nanoTime();
@@ -283,12 +284,17 @@ public final class ProgramCalls {
     private final class WriteAttempts implements HedgedCall.Attempts<WriteReply> {
         private final Session session;
         private final BatchedWrite batch;
+
+        /** The first attempt waits for this, but a session may be opened meanwhile. */
+        private final CompletionStage<Void> fence;
+
         private ProgramCall call;
         private @Nullable WriteRequest request;
 
-        WriteAttempts(Session session, BatchedWrite batch) {
+        WriteAttempts(Session session, BatchedWrite batch, CompletionStage<Void> fence) {
             this.session = session;
             this.batch = batch;
+            this.fence = fence;
             this.call = batch.call();
         }
 

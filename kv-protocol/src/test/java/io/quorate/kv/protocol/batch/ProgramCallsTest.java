@@ -138,6 +138,32 @@ class ProgramCallsTest {
         assertThat(calls.writeBytesMax(limit)).isEqualTo(128 << 10);
     }
 
+    /** One after the other, they would take longer over a long link than clients wait. */
+    @Test
+    void sessionsThatWereGivenUpEndInOneRoundTripBesideTheOpeningOfTheNext() {
+        List<Batch> given = List.of(new Batch(), new Batch());
+        given.forEach(calls::write);
+        service.answer(0, 7);
+        service.answer(1, 8);
+        for (int i = 0; i < given.size(); i++) {
+            given.get(i).abandoned.addAll(List.of("a", "b"));
+            service.fail(2 + i, true);
+            service.timer.run();
+        }
+
+        calls.write(new Batch());
+        assertThat(service.requests.subList(4, 6))
+                .extracting(request -> request.getEndSession().getSession())
+                .containsExactly(7L, 8L);
+        assertThat(service.requests.get(6).hasOpenSession()).isTrue();
+
+        service.answer(6, 9);
+        service.answer(4, 10);
+        assertThat(service.requests).hasSize(7);
+        service.answer(5, 11);
+        assertThat(service.sessionOf(7)).isEqualTo(numbered(9, 1));
+    }
+
     @Test
     void writeWaitsUntilNoneThatWasGivenUpCanRun() {
         sendInSession();
