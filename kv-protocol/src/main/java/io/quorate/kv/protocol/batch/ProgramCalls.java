@@ -19,9 +19,8 @@ import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +57,8 @@ public final class ProgramCalls {
     /** The sessions without an open write, the one used last first. */
     private final Deque<Session> idle = new ArrayDeque<>();
 
-    /** The IDs of the sessions whose last write may still take effect. */
-    private final Set<Long> unfenced = new TreeSet<>();
+    /** The sessions whose last write may still take effect, with the calls that end them. */
+    private final Map<Long, CompletableFuture<?>> unfenced = new TreeMap<>();
 
     private final RateWindow window = new RateWindow(Duration.ofSeconds(2));
 
@@ -200,7 +199,7 @@ public final class ProgramCalls {
                             if (failure != null
                                     && KvFailure.of(failure).detail().getOutcomeUnknown()
                                     && session.id != NO_SESSION) {
-                                unfenced.add(session.id);
+                                unfenced.put(session.id, end(session.id));
                                 session.id = NO_SESSION;
                             }
                             idle.push(session);
@@ -210,18 +209,20 @@ public final class ProgramCalls {
     /** Ends the sessions of the writes that were given up, which rejects any late copy. */
     private CompletionStage<Void> fence() {
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
-        for (long session : List.copyOf(unfenced)) {
-            all = all.thenAcceptBoth(end(session), (earlier, ended) -> unfenced.remove(session));
+        unfenced.replaceAll((id, end) -> end.isCompletedExceptionally() ? end(id) : end);
+        unfenced.values().removeIf(end -> end.isDone() && !end.isCompletedExceptionally());
+        for (CompletableFuture<?> end : unfenced.values()) {
+            all = all.runAfterBoth(end, () -> {});
         }
         return all;
     }
 
-    private CompletionStage<WriteReply> end(long session) {
+    private CompletableFuture<?> end(long session) {
         WriteRequest request =
                 WriteRequest.newBuilder()
                         .setEndSession(EndSession.newBuilder().setSession(session))
                         .build();
-        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request));
+        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request)).toCompletableFuture();
     }
 
     private CompletionStage<ByteString> write(WriteAttempts write) {
