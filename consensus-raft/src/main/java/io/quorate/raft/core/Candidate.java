@@ -27,7 +27,7 @@ final class Candidate implements Role {
     private final Map<NodeId, Boolean> votes = new TreeMap<>();
     private final long timeoutTicks;
     private long elapsedTicks;
-    private boolean isInTurn;
+    private boolean mayYield;
 
     private Candidate(RaftNode node, boolean isPreVote, long ownVoteLsn) {
         this.node = node;
@@ -119,17 +119,17 @@ final class Candidate implements Role {
         node.follow(Optional.empty(), effects);
     }
 
-    /** Marks a pre-vote that a hint has started. Other voters got that hint at the same time. */
-    void onTurn() {
-        isInTurn = true;
+    /** Marks a pre-vote that is likely to cross another voter's. */
+    void expectRival() {
+        mayYield = true;
     }
 
     /**
-     * Of two such pre-votes that cross, one ends, or both would succeed and split the vote. A
-     * pre-vote after a timeout goes on, since its rival may never reach a quorum.
+     * Of two such pre-votes that cross, one ends, or both would succeed and split the vote. Any
+     * other goes on, since its rival may never reach a quorum.
      */
     void onPreVoted(NodeId rival, boolean hasNewerLog, Effects<RaftMessage> effects) {
-        if (isInTurn && (hasNewerLog || rival.compareTo(node.self()) < 0)) {
+        if (mayYield && (hasNewerLog || rival.compareTo(node.self()) < 0)) {
             node.follow(Optional.empty(), effects);
             if (node.role() instanceof Follower follower) {
                 follower.onYielded();

@@ -343,12 +343,12 @@ final class Follower implements Role {
     }
 
     /**
-     * True once after that. In its next turn, it could count the rival's earlier grant, and split
-     * the vote.
+     * True once after that. The node then skips a turn, in which it could count the rival's earlier
+     * grant and split the vote; or it does not yield again after its timeout.
      */
-    boolean skipsTurn() {
-        boolean skips = hasYielded;
+    boolean takeYielded() {
+        boolean yielded = hasYielded;
         hasYielded = false;
-        return skips;
+        return yielded;
     }
 }

@@ -157,12 +157,13 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     public void onCampaign(int round, Effects<RaftMessage> effects) {
         if (node.config().elections().preVote()
                 && node.role().leader().isEmpty()
-                && !(node.role() instanceof Follower follower && follower.skipsTurn())
+                && !(node.role() instanceof Follower follower && follower.takeYielded())
                 && Priority.takesTurn(round, node.config().elections().priority())
                 && node.eligibility().mayCampaign()) {
             node.campaign(effects);
             if (node.role() instanceof Candidate candidate) {
-                candidate.onTurn();
+                // The other voters got the hint at the same time.
+                candidate.expectRival();
             }
         }
     }

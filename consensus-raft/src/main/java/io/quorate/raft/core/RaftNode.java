@@ -262,6 +262,11 @@ final class RaftNode {
             follow(Optional.empty(), effects);
         } else if (config.elections().preVote() && !eligibility.isAlone()) {
             Candidate candidate = Candidate.forPreVote(this);
+            // Timeouts that end within half a round trip cross.
+            if (roundTripTicks > 0
+                    && !(role() instanceof Follower follower && follower.takeYielded())) {
+                candidate.expectRival();
+            }
             become(candidate, effects);
             effects.event(
                     EngineEvent.Kind.ROLE_CHANGED,

@@ -57,6 +57,26 @@ class HintsTest {
     }
 
     @Test
+    void onALongLinkAPreVoteAfterATimeoutYieldsTooButNotTwiceInARow() {
+        TestNode node = follower(USUAL).step(new Input.RoundTrip<>(10));
+        RaftMessage rival = new RaftMessage.PreVote(2, 2, 1);
+
+        assertThat(timedOut(node).receive(3, rival).role()).isEqualTo("follower");
+        assertThat(timedOut(node).receive(3, rival).role()).isEqualTo("pre-candidate");
+        assertThat(timedOut(follower(USUAL)).receive(3, rival).role())
+                .as("on a short link")
+                .isEqualTo("pre-candidate");
+    }
+
+    private static TestNode timedOut(TestNode node) {
+        for (int i = 0; i < 4 * TestNode.ELECTION_MAX && node.role().equals("follower"); i++) {
+            node.tick(1);
+        }
+        assertThat(node.role()).isEqualTo("pre-candidate");
+        return node;
+    }
+
+    @Test
     void withoutPreVoteTheHintIsIgnored() {
         TestNode node =
                 follower(TestNode.config(false, true))

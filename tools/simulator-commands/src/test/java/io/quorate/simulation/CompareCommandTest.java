@@ -97,6 +97,15 @@ class CompareCommandTest {
     }
 
     @Test
+    void distantNodesReplaceASilentLeaderInOneElection() {
+        JsonObject report = json("--rtt=600ms --sync=5ms --outstanding=1 --times=10");
+
+        assertThat(figures(report, 2, "worstPauseMillis").values())
+                .hasSize(2)
+                .allSatisfy(millis -> assertThat(millis).isBetween(3_000.0, 5_500.0));
+    }
+
+    @Test
     void commandsThatWaitDuringAnOutageCount() {
         JsonObject report = json("--course=fail-over-silent --times=1");
 
