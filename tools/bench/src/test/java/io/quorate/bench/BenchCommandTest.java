@@ -86,6 +86,15 @@ class BenchCommandTest {
                     .as(figure)
                     .anyMatch(sample -> sample.getAsJsonObject().get(figure).getAsDouble() > 0);
         }
+        JsonObject costs =
+                report.getAsJsonArray("summaries")
+                        .get(0)
+                        .getAsJsonObject()
+                        .getAsJsonObject("costsPerOp");
+        for (String cost :
+                List.of("messages", "sentBytes", "syncs", "allocatedBytes", "loggedBytes")) {
+            assertThat(costs.get(cost).getAsDouble()).as(cost).isPositive();
+        }
         assertThat(folder.toFile().list()).containsExactly("out.json");
     }
 

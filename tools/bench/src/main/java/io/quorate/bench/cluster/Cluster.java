@@ -2,7 +2,7 @@ package io.quorate.bench.cluster;
 
 import io.quorate.api.NodeId;
 import io.quorate.bench.load.Poll;
-import io.quorate.bench.load.Target;
+import io.quorate.bench.load.Work;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -33,8 +33,9 @@ public final class Cluster<N extends ClusterNode> {
     private final String name;
     private final List<N> nodes;
     private final Duration timeout;
-    private final CounterSum syncs = new CounterSum();
-    private final CounterSum sentBytes = new CounterSum();
+    private final CounterSum reported = new CounterSum();
+    private final HandOvers handOvers = new HandOvers();
+    private final Allocations allocations = new Allocations();
 
     /** The name appears in messages, and the timeout limits each wait. */
     public Cluster(String name, List<N> nodes, Duration timeout) {
@@ -140,18 +141,41 @@ public final class Cluster<N extends ClusterNode> {
      * What all nodes together have done. Throws if a node does not respond, unless that node is
      * external.
      */
-    public Target.Work work() {
+    public Work work() {
+        return reportedWork().and(workOfProcesses());
+    }
+
+    private Work reportedWork() {
         Map<N, NodeStatus> statuses = statuses();
         for (N node : nodes) {
             NodeStatus status = statuses.get(node);
             if (status != null) {
-                syncs.update(node.id(), status.logSyncs());
-                sentBytes.update(node.id(), status.sentBytes());
+                reported.update(node.id(), status.work());
             } else if (!node.isExternal()) {
                 throw new IllegalStateException(name + ": node " + node.id() + " does not respond");
             }
         }
-        return new Target.Work(syncs.total(), sentBytes.total());
+        return reported.total();
+    }
+
+    /** Nodes in this JVM share its counts with the load generator. */
+    private Work workOfProcesses() {
+        if (nodes.stream().anyMatch(ClusterNode::isExternal)) {
+            return Work.UNKNOWN;
+        }
+        List<Long> pids = pids();
+        if (pids.isEmpty()) {
+            return allocations
+                    .ofOtherThreads()
+                    .and(handOvers.read(List.of(ProcessHandle.current().pid())));
+        }
+        List<CompletableFuture<Work>> requests =
+                nodes.stream()
+                        .map(node -> node.allocations().exceptionally(failure -> Work.UNKNOWN))
+                        .toList();
+        return handOvers
+                .read(pids)
+                .and(Work.sum(requests.stream().map(CompletableFuture::join).toList()));
     }
 
     /** The CPU time of all nodes and of this process; 0 if the nodes are external. */

@@ -1,6 +1,7 @@
 package io.quorate.bench.cluster;
 
 import io.quorate.api.NodeId;
+import io.quorate.bench.load.Work;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,11 @@ public interface ClusterNode {
     /** The child JVM that runs the node, if there is one. */
     default Optional<ChildJvm> process() {
         return Optional.empty();
+    }
+
+    /** Requests the {@link Allocations} of the node's child JVM. Fails if it does not respond. */
+    default CompletableFuture<Work> allocations() {
+        return CompletableFuture.completedFuture(Work.UNKNOWN);
     }
 
     /** Whether someone else runs the node, perhaps on another machine. */

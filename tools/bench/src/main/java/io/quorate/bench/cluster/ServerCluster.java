@@ -3,12 +3,14 @@ package io.quorate.bench.cluster;
 import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
+import io.quorate.bench.frame.FrameClient;
 import io.quorate.bench.load.Outcome;
 import io.quorate.cli.local.LocalClusterConfig;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -57,13 +59,17 @@ public final class ServerCluster {
         List<ServerNode> nodes = new ArrayList<>();
         for (Map.Entry<NodeId, NodeConfig> node : configs.entrySet()) {
             NodeId id = node.getKey();
+            int port = UnusedPorts.find(1).get(0);
             ChildJvm jvm =
                     new ChildJvm(
                             "node " + id,
                             ServerMain.class,
                             jvmOptions(),
                             Stream.concat(
-                                            Stream.of(configFile.toString(), id.toString()),
+                                            Stream.of(
+                                                    configFile.toString(),
+                                                    id.toString(),
+                                                    Integer.toString(port)),
                                             settings.stream())
                                     .toList(),
                             folder.resolve("node-" + id + ".log"),
@@ -73,7 +79,8 @@ public final class ServerCluster {
                     new ServerNode(
                             id,
                             jvm,
-                            connect(new KvClientConfig(address, SINGLE_NODE_TIMEOUT, false))));
+                            connect(new KvClientConfig(address, SINGLE_NODE_TIMEOUT, false)),
+                            new FrameClient("node " + id, port)));
         }
         this.cluster = new Cluster<>(parts.engine() + "/" + parts.transport(), nodes, WAIT_TIMEOUT);
         this.client = connect(clientConfig(KvProtocol.DEFAULT, CALL_TIMEOUT));

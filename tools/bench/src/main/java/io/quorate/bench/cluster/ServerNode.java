@@ -3,6 +3,8 @@ package io.quorate.bench.cluster;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
+import io.quorate.bench.frame.FrameClient;
+import io.quorate.bench.load.Work;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.RangeQuery;
@@ -16,8 +18,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
-/** A key-value server in a child JVM, with a client that calls only this node. */
-public record ServerNode(NodeId id, ChildJvm jvm, KvClient client) implements AuditedNode {
+/**
+ * A key-value server in a child JVM.
+ *
+ * @param client calls only this node
+ * @param main calls the {@link ServerMain} of its first start
+ */
+public record ServerNode(NodeId id, ChildJvm jvm, KvClient client, FrameClient main)
+        implements AuditedNode {
 
     /** Reads the node's own state, without contacting the leader. */
     public static final ReadMode LOCAL_READ = new ReadMode.Stale(Duration.ofDays(1));
@@ -38,6 +46,11 @@ public record ServerNode(NodeId id, ChildJvm jvm, KvClient client) implements Au
     @Override
     public CompletableFuture<NodeStatus> status() {
         return client.status(false).thenApply(NodeStatus::of);
+    }
+
+    @Override
+    public CompletableFuture<Work> allocations() {
+        return main.ask(ServerMain.ALLOCATIONS, Bytes.EMPTY, Work.class);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.quorate.bench.cluster.ChildJvm;
 import io.quorate.bench.cluster.NodeStatus;
 import io.quorate.bench.frame.FrameClient;
 import io.quorate.bench.load.Outcome;
+import io.quorate.bench.load.Work;
 import io.quorate.bench.throughput.Agreement;
 import io.quorate.bench.throughput.LeaderFailure;
 import io.quorate.process.UnusedPorts;
@@ -48,6 +49,11 @@ final class RemoteReplica implements Replica {
     @Override
     public CompletableFuture<NodeStatus> status() {
         return client.ask(ReplicaMain.STATUS, Bytes.EMPTY, NodeStatus.class);
+    }
+
+    @Override
+    public CompletableFuture<Work> allocations() {
+        return client.ask(ReplicaMain.ALLOCATIONS, Bytes.EMPTY, Work.class);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.quorate.bench.engine;
 
 import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
+import io.quorate.bench.cluster.Allocations;
 import io.quorate.bench.cluster.ChildJvm;
 import io.quorate.bench.frame.FrameServer;
 import io.quorate.bench.load.Outcome;
@@ -19,6 +20,7 @@ public final class ReplicaMain {
     static final byte HAND_OVER = 5;
     static final byte COMPARE = 6;
     static final byte FALL_SILENT = 7;
+    static final byte ALLOCATIONS = 8;
 
     private ReplicaMain() {}
 
@@ -27,16 +29,17 @@ public final class ReplicaMain {
         ReplicaConfig config = ReplicaConfig.parse(args[1]);
         try (Closer closer = Closer.create()) {
             LocalReplica replica = new LocalReplica(config, closer);
+            Allocations allocations = new Allocations();
             FrameServer.start(
                     Integer.parseInt(args[0]),
-                    (kind, content) -> handle(replica, kind, content),
+                    (kind, content) -> handle(replica, allocations, kind, content),
                     closer);
             ChildJvm.awaitParentExit();
         }
     }
 
     private static CompletableFuture<Outcome> handle(
-            LocalReplica replica, byte kind, ByteBuffer content) {
+            LocalReplica replica, Allocations allocations, byte kind, ByteBuffer content) {
         return switch (kind) {
             case PROPOSE -> replica.propose(Bytes.copyOf(content));
             case SUBMIT -> replica.submit(Bytes.copyOf(content));
@@ -47,6 +50,8 @@ public final class ReplicaMain {
                 replica.fail(LeaderFailure.MACHINE);
                 yield CompletableFuture.completedFuture(Outcome.DONE);
             }
+            case ALLOCATIONS ->
+                    CompletableFuture.completedFuture(FrameServer.json(allocations.ofAllThreads()));
             default -> replica.status().thenApply(FrameServer::json);
         };
     }

@@ -3,9 +3,11 @@ package io.quorate.bench.groups;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.quorate.bench.cluster.ChildJvm;
+import io.quorate.bench.load.Cost;
 import io.quorate.bench.load.Load;
 import io.quorate.bench.load.Outcome;
 import io.quorate.bench.load.Target;
+import io.quorate.bench.load.Work;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -106,8 +108,9 @@ final class GroupWrites {
 
             @Override
             public Work work() {
-                return new Work(
-                        cluster.statuses().stream().mapToLong(NodeMain.Status::logSyncs).sum(), 0);
+                return Work.of(
+                        Cost.SYNCS,
+                        cluster.statuses().stream().mapToLong(NodeMain.Status::logSyncs).sum());
             }
         };
     }

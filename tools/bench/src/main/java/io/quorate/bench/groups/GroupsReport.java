@@ -1,5 +1,6 @@
 package io.quorate.bench.groups;
 
+import io.quorate.bench.load.Cost;
 import io.quorate.bench.load.Measurement;
 import io.quorate.bench.report.Machine;
 import io.quorate.bench.stats.Median;
@@ -60,7 +61,7 @@ record GroupsReport(
                     median(rounds, round -> round.micros(50)),
                     median(rounds, round -> round.micros(99)),
                     median(rounds, Measurement::cpuMicrosPerOp),
-                    median(rounds, Measurement::syncsPerOp),
+                    median(rounds, round -> round.costOrZero(Cost.SYNCS)),
                     rounds.stream().mapToLong(round -> round.outcomes().failures()).sum());
         }
 

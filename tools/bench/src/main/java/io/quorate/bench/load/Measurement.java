@@ -3,15 +3,19 @@ package io.quorate.bench.load;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** The throughput, cost and latencies of a load during one period of time. */
+/**
+ * The throughput, cost and latencies of a load during one period of time.
+ *
+ * @param costsPerOp NaN for those that are unknown
+ */
 public record Measurement(
         double opsPerSecond,
         double cpuMicrosPerOp,
-        double syncsPerOp,
-        double bytesPerOp,
+        Map<Cost, Double> costsPerOp,
         Outcomes outcomes) {
 
     private static final int LEAD_IN_DIVISOR = 4;
@@ -65,7 +69,7 @@ public record Measurement(
                             : Progress.atNextOutcome(load, () -> rule.isMet(outcomes, -1));
             outcomes.startRecording();
             long cpuBefore = target.cpuNanos();
-            Target.Work before = target.work();
+            Work before = target.work();
             BooleanSupplier isOver = () -> rule.isMet(outcomes, System.nanoTime() - first.nanos());
             sleep(first.nanos(), length.toNanos(), outcomes, rule);
             Poll.until(
@@ -79,15 +83,14 @@ public record Measurement(
             Progress last = first.afterWholeBursts(load, isOver);
             double done = (double) Math.max(1, last.done() - first.done());
             double cpuMicros = (target.cpuNanos() - cpuBefore) / 1e3;
-            Target.Work after = target.work();
+            Work after = target.work();
             // Keep recording latencies while the load drains: the operations still in flight may be
             // the slowest.
             load.stop();
             return new Measurement(
                     last.perSecondSince(first),
                     cpuMicros / done,
-                    (after.logSyncs() - before.logSyncs()) / done,
-                    (after.sentBytes() - before.sentBytes()) / done,
+                    after.perOpSince(before, done),
                     outcomes);
         }
     }
@@ -106,6 +109,12 @@ public record Measurement(
         load.check();
         return load.outcomes().done() > doneBefore
                 && load.outcomes().latencies().getTotalCount() > 0;
+    }
+
+    /** A cost of one operation, for the fields of reports in which 0 stands for unknown. */
+    public double costOrZero(Cost cost) {
+        double figure = cost.in(costsPerOp);
+        return Double.isNaN(figure) ? 0 : figure;
     }
 
     /** The latency at a percentile, in microseconds. */

@@ -42,11 +42,9 @@ public interface Target {
         return 0;
     }
 
-    /** Counts of all nodes' log syncs, and of the bytes between them; each is 0 if unknown. */
-    record Work(long logSyncs, long sentBytes) {}
-
+    /** What all nodes together have done so far. */
     default Work work() {
-        return new Work(0, 0);
+        return Work.UNKNOWN;
     }
 
     /** The target's state, for error messages. */

@@ -3,11 +3,13 @@ package io.quorate.bench.server;
 import com.google.common.io.Closer;
 import io.quorate.api.HostPort;
 import io.quorate.bench.cluster.ChildJvm;
+import io.quorate.bench.cluster.HandOvers;
 import io.quorate.bench.cluster.ServerCluster;
 import io.quorate.bench.load.Load;
 import io.quorate.bench.load.Measurement;
 import io.quorate.bench.load.Outcome;
 import io.quorate.bench.load.Target;
+import io.quorate.bench.load.Work;
 import io.quorate.bench.report.Machine;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.bench.throughput.Workload;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +38,8 @@ final class KubernetesBenchmark {
 
     private static final long WATCH_POLL_MILLIS = 5;
 
-    private record Writes(Traffic traffic, List<Long> pids) implements Target {
+    private record Writes(Traffic traffic, List<Long> pids, Supplier<Work> counters)
+            implements Target {
         @Override
         public @Nullable Outcome begin(Load.Call call) {
             return call.follow(Outcome.of(traffic.step(call.slot())));
@@ -44,6 +48,11 @@ final class KubernetesBenchmark {
         @Override
         public long cpuNanos() {
             return pids.stream().mapToLong(ChildJvm::cpuNanosOf).sum();
+        }
+
+        @Override
+        public Work work() {
+            return counters.get();
         }
     }
 
@@ -64,21 +73,27 @@ final class KubernetesBenchmark {
         Combination parts = options.combinations().get(0);
         try (Closer closer = Closer.create()) {
             ServerCluster servers = options.startCluster(parts, closer);
+            // The first reading loads classes in every process, which no round is to include.
+            servers.cluster().work();
             List<HostPort> nodes =
                     servers.clientAddresses("etcd").stream().map(HostPort::parse).toList();
-            return measure(parts.toString(), nodes, servers.cluster().pids());
+            return measure(
+                    parts.toString(), nodes, servers.cluster().pids(), servers.cluster()::work);
         }
     }
 
     KubernetesReport onRunningCluster(List<HostPort> nodes, List<Long> pids)
             throws InterruptedException {
+        HandOvers handOvers = new HandOvers();
         return measure(
                 nodes.stream().map(HostPort::toString).collect(Collectors.joining(",")),
                 nodes,
-                pids);
+                pids,
+                () -> handOvers.read(pids));
     }
 
-    private KubernetesReport measure(String cluster, List<HostPort> nodes, List<Long> pids)
+    private KubernetesReport measure(
+            String cluster, List<HostPort> nodes, List<Long> pids, Supplier<Work> counters)
             throws InterruptedException {
         String prefix =
                 "/quorate-bench-"
@@ -87,7 +102,7 @@ final class KubernetesBenchmark {
         Traffic traffic = open(new TrafficPlan(nodes, prefix, workload.size(), timeout));
         progress.accept("writes keys that begin with " + prefix + ", and deletes them in the end");
         try {
-            List<KubernetesReport.Round> rounds = rounds(new Writes(traffic, pids));
+            List<KubernetesReport.Round> rounds = rounds(new Writes(traffic, pids, counters));
             return new KubernetesReport(
                     machine,
                     cluster,

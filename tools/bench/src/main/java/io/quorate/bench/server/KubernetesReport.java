@@ -1,11 +1,14 @@
 package io.quorate.bench.server;
 
+import io.quorate.bench.load.Cost;
 import io.quorate.bench.load.Measurement;
+import io.quorate.bench.report.CostTable;
 import io.quorate.bench.report.Figures;
 import io.quorate.bench.report.Machine;
 import io.quorate.cli.command.Table;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The results of {@code bench server --kubernetes}.
@@ -21,6 +24,7 @@ record KubernetesReport(
      * One of the consecutive measurements.
      *
      * @param cpuMicrosPerOp the CPU time of all nodes, without the load generator; 0 if unknown
+     * @param costsPerOp every {@link Cost}; NaN if unknown
      * @param why the reasons of the failures, in words
      * @param unwatched the acknowledged writes so far that the watch has not delivered in time
      */
@@ -31,6 +35,7 @@ record KubernetesReport(
             double p99Micros,
             double maxMicros,
             double cpuMicrosPerOp,
+            Map<Cost, Double> costsPerOp,
             long failures,
             String why,
             long unwatched) {
@@ -43,6 +48,7 @@ record KubernetesReport(
                     measured.micros(99),
                     measured.micros(100),
                     measured.cpuMicrosPerOp(),
+                    measured.costsPerOp(),
                     measured.outcomes().failures(),
                     measured.outcomes().failureReasons(),
                     unwatched);
@@ -75,6 +81,9 @@ record KubernetesReport(
         }
         table.print(out);
         out.println();
+        CostTable costs = new CostTable("round");
+        rounds.forEach(round -> costs.row(List.of(round.round()), round.costsPerOp()));
+        costs.print(out);
         for (Round round : rounds) {
             if (round.failures() > 0) {
                 out.printf(

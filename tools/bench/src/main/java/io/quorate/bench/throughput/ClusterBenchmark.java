@@ -140,6 +140,8 @@ public final class ClusterBenchmark {
             Subject subject = starter.start(combination, closer);
             progress.accept(heading(combination, round, subject.cluster().pids()));
             subject.placeLeader();
+            // The first reading loads classes in every process, which no sample is to include.
+            subject.cluster().work();
             if (round == 0) {
                 warmUpJvm(subject, combination);
             } else {

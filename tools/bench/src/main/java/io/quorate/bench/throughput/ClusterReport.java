@@ -1,11 +1,13 @@
 package io.quorate.bench.throughput;
 
 import io.quorate.bench.answer.Answer;
+import io.quorate.bench.load.Cost;
 import io.quorate.bench.load.WarmUp;
 import io.quorate.bench.report.Machine;
 import io.quorate.bench.stats.Ratio;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +87,11 @@ public record ClusterReport(
     /** A combination that failed in a round and was not measured any further, with the reason. */
     public record Breakdown(Combination combination, int round, String why) {}
 
-    /** The medians over all {@link Sample}s of a case, and the total of their failures. */
+    /**
+     * The medians over all {@link Sample}s of a case, and the total of their failures.
+     *
+     * @param costsPerOp each over the samples that know it; NaN if none does
+     */
     public record Summary(
             Sample.Case measured,
             double opsPerSecond,
@@ -95,6 +101,7 @@ public record ClusterReport(
             double cpuMicrosPerOp,
             double syncsPerOp,
             double bytesPerOp,
+            Map<Cost, Double> costsPerOp,
             long failures) {}
 
     /**

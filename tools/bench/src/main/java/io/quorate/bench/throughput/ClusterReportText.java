@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.quorate.bench.answer.Answer;
 import io.quorate.bench.answer.AnswerText;
+import io.quorate.bench.report.CostTable;
 import io.quorate.bench.report.Figures;
 import io.quorate.bench.stats.Median;
 import io.quorate.cli.command.Table;
@@ -30,6 +31,7 @@ public final class ClusterReportText {
             AnswerText.print(answer, out);
         }
         printFigures(report, out);
+        printCosts(report, out);
         printFailOvers(report, out);
         printFailures(report, out);
         for (ClusterReport.Comparison comparison : report.comparisons()) {
@@ -57,8 +59,6 @@ public final class ClusterReportText {
                         "p99 µs",
                         "p99.9 µs",
                         "CPU µs/op",
-                        "syncs/op",
-                        "bytes/op",
                         "failed");
         for (ClusterReport.Summary summary : report.summaries()) {
             table.row(
@@ -69,12 +69,19 @@ public final class ClusterReportText {
                     Figures.number(summary.p99Micros()),
                     Figures.number(summary.p999Micros()),
                     orDash(summary.cpuMicrosPerOp()),
-                    orDash(summary.syncsPerOp()),
-                    orDash(summary.bytesPerOp()),
                     summary.failures());
         }
         table.print(out);
         out.println();
+    }
+
+    private static void printCosts(ClusterReport report, PrintWriter out) {
+        CostTable table = new CostTable("combination", "workload");
+        for (ClusterReport.Summary summary : report.summaries()) {
+            Sample.Case measured = summary.measured();
+            table.row(List.of(measured.combination(), measured.workload()), summary.costsPerOp());
+        }
+        table.print(out);
     }
 
     private static void printFailOvers(ClusterReport report, PrintWriter out) {

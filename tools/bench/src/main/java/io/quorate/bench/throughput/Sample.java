@@ -1,9 +1,11 @@
 package io.quorate.bench.throughput;
 
+import io.quorate.bench.load.Cost;
 import io.quorate.bench.load.Measurement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * One measurement of one case. A latency runs from the beginning of an operation to its outcome; in
@@ -13,9 +15,9 @@ import java.util.Locale;
  * @param opsPerSecond successful operations: writes that the leader applied, and reads that it
  *     confirmed
  * @param cpuMicrosPerOp the CPU time of all nodes and of the load generator; 0 if unknown
- * @param syncsPerOp the log syncs of all nodes together; 0 if the engine does not count them
- * @param bytesPerOp what the nodes' transports have sent to each other, without the overhead of
- *     HTTP, TLS and TCP; 0 if they do not count that
+ * @param syncsPerOp {@link Cost#SYNCS}, but 0 if unknown
+ * @param bytesPerOp {@link Cost#SENT_BYTES}, but 0 if unknown
+ * @param costsPerOp every {@link Cost}; NaN if unknown
  * @param rejectedShare of the successful operations, those that the state machine has rejected
  * @param failures operations that were refused or have an unknown outcome
  * @param why the reasons of the failures, in words
@@ -33,6 +35,7 @@ public record Sample(
         double cpuMicrosPerOp,
         double syncsPerOp,
         double bytesPerOp,
+        Map<Cost, Double> costsPerOp,
         double rejectedShare,
         long failures,
         String why,
@@ -64,8 +67,9 @@ public record Sample(
                 measurement.micros(99.9),
                 measurement.micros(100),
                 measurement.cpuMicrosPerOp(),
-                measurement.syncsPerOp(),
-                measurement.bytesPerOp(),
+                measurement.costOrZero(Cost.SYNCS),
+                measurement.costOrZero(Cost.SENT_BYTES),
+                measurement.costsPerOp(),
                 measurement.outcomes().rejectedShare(),
                 measurement.outcomes().failures(),
                 measurement.outcomes().failureReasons(),

@@ -1,5 +1,6 @@
 package io.quorate.bench.throughput;
 
+import io.quorate.bench.load.Cost;
 import io.quorate.bench.stats.Median;
 import io.quorate.bench.stats.Ratio;
 import io.quorate.bench.throughput.ClusterReport.Breakdown;
@@ -31,7 +32,17 @@ record SampleAnalysis(List<Sample> samples, List<Breakdown> breakdowns, double c
                         Median.of(own, Sample::cpuMicrosPerOp),
                         Median.of(own, Sample::syncsPerOp),
                         Median.of(own, Sample::bytesPerOp),
+                        Cost.each(cost -> median(own, cost)),
                         own.stream().mapToLong(Sample::failures).sum()));
+    }
+
+    private static double median(List<Sample> samples, Cost cost) {
+        List<Double> known =
+                samples.stream()
+                        .map(sample -> cost.in(sample.costsPerOp()))
+                        .filter(figure -> !figure.isNaN())
+                        .toList();
+        return known.isEmpty() ? Double.NaN : Median.of(known);
     }
 
     Comparison comparison(Workload workload, Combination left, Combination right) {

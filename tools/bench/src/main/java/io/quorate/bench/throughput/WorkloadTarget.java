@@ -4,6 +4,7 @@ import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.load.Load;
 import io.quorate.bench.load.Outcome;
 import io.quorate.bench.load.Target;
+import io.quorate.bench.load.Work;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;

@@ -36,10 +36,11 @@ function showEngines(result) {
   showSaturation(result, names);
   showLatencies(result, names);
   section("Medians of all rounds", table(
-    ["combination", "workload", "operations/s", "p50, ms", "p99, ms", "p99.9, ms", "CPU, µs/op", "syncs/op", "bytes/op", "failed"],
+    ["combination", "workload", "operations/s", "p50, ms", "p99, ms", "p99.9, ms", "CPU, µs/op", "failed"],
     result.summaries.map(summary => [nameOf(summary.measured.combination), workloadName(summary.measured.workload),
       Math.round(summary.opsPerSecond), summary.p50Micros / 1000, summary.p99Micros / 1000, summary.p999Micros / 1000,
-      summary.cpuMicrosPerOp || null, syncs(summary), Math.round(summary.bytesPerOp) || null, summary.failures])));
+      summary.cpuMicrosPerOp || null, summary.failures])));
+  showCosts(result);
   showEachLoad(result.comparisons.filter(isComparable));
   if (result.failOvers.length > 0) {
     section("Each fail-over", table(["combination", "what failed", "round", "pause, ms (– for no end)"], result.failOvers.map(each =>
@@ -47,8 +48,16 @@ function showEngines(result) {
   }
 }
 
-// A log in memory reports records as durable without any sync.
-const syncs = summary => summary.measured.combination.storage === "memory" ? null : summary.syncsPerOp || null;
+function showCosts(result) {
+  const whole = bytes => bytes === null ? null : Math.round(bytes);
+  // A log in memory reports records as durable without any sync. For servers, "storage" names the store.
+  const hasSyncs = ({ storage }) => storage !== "memory" || "keys" in result.options;
+  section("What one operation costs all nodes together (– is unknown)", table(
+    ["combination", "workload", "messages", "B sent", "syncs", "hand-overs", "B allocated", "B logged"],
+    result.summaries.map(({ measured, costsPerOp: costs }) => [nameOf(measured.combination), workloadName(measured.workload),
+      costs.messages, whole(costs.sentBytes), hasSyncs(measured.combination) ? costs.syncs : null, costs.handOvers,
+      whole(costs.allocatedBytes), whole(costs.loggedBytes)])));
+}
 
 // Combinations that differ in at most one part; between others, the cause of a difference is unclear.
 function isComparable({ left, right }) {

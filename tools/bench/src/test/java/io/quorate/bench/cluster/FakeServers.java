@@ -2,6 +2,7 @@ package io.quorate.bench.cluster;
 
 import io.quorate.api.NodeId;
 import io.quorate.bench.load.Outcome;
+import io.quorate.bench.load.Work;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -134,7 +135,8 @@ public final class FakeServers implements Closeable {
     private synchronized Optional<NodeStatus> statusOf(NodeId node) {
         long last = own(node).length();
         return running.contains(node.value())
-                ? Optional.of(new NodeStatus(leader == node.value(), epoch, last, last, 0, 0, ""))
+                ? Optional.of(
+                        new NodeStatus(leader == node.value(), epoch, last, last, Work.UNKNOWN, ""))
                 : Optional.empty();
     }
 

@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,9 @@ class KubernetesBenchmarkTest {
         JsonObject first = report.getAsJsonArray("rounds").get(0).getAsJsonObject();
         assertThat(first.get("opsPerSecond").getAsDouble()).isPositive();
         assertThat(first.get("cpuMicrosPerOp").getAsDouble()).isPositive();
+        JsonObject costs = first.getAsJsonObject("costsPerOp");
+        assertThat(costs.get("loggedBytes").getAsDouble()).isPositive();
+        assertThat(costs.get("allocatedBytes").getAsDouble()).isPositive();
     }
 
     @Test
@@ -59,7 +63,8 @@ class KubernetesBenchmarkTest {
 
     @Test
     void writesThatTheWatchHasMissedFailTheRun() {
-        KubernetesReport.Round round = new KubernetesReport.Round(1, 100, 1, 2, 3, 0, 0, "", 7);
+        KubernetesReport.Round round =
+                new KubernetesReport.Round(1, 100, 1, 2, 3, 0, Map.of(), 0, "", 7);
         StringWriter text = new StringWriter();
 
         assertThat(

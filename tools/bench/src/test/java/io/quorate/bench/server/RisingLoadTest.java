@@ -12,6 +12,7 @@ import io.quorate.bench.server.RisingLoad.Ramp;
 import io.quorate.bench.throughput.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class RisingLoadTest {
             if (workload.outstanding() >= failsFrom) {
                 outcomes.add(Outcome.refused("full"), 0);
             }
-            return new Measurement(1e3 / millis, 0, 0, 0, outcomes);
+            return new Measurement(1e3 / millis, 0, Map.of(), outcomes);
         };
     }
 

@@ -73,7 +73,8 @@ class ServerCommandTest {
                             "--endpoints=" + nodes.address(1),
                             "--outstanding=1,4",
                             "--seconds=0.2",
-                            "--within=60000");
+                            "--within=60000",
+                            "--json=" + folder.resolve("out.json"));
 
             assertThat(bench.exit()).as(bench.out() + bench.err()).isZero();
             assertThat(bench.out())
@@ -81,7 +82,10 @@ class ServerCommandTest {
                     .containsPattern("Fine for [\\d,]+ writes of 128 bytes a second: half of them")
                     .containsPattern("Fine for [\\d,]+ transactions of 128 bytes a second")
                     .contains("Plan with half of these figures")
-                    .contains("A single write takes ");
+                    .contains("A single write takes ")
+                    .containsPattern("128 B, 1 outstanding +- +- +\\S+ +- +- +\\S+\\R");
+            assertThat(Files.readString(folder.resolve("out.json")))
+                    .contains("\"handOvers\": null", "\"allocatedBytes\": null");
             assertThat(families(nodes)).doesNotContain("bench");
 
             Cli interrupted = interrupted(nodes, () -> {});

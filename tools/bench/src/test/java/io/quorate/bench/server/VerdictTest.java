@@ -10,6 +10,7 @@ import io.quorate.bench.throughput.Sample;
 import io.quorate.bench.throughput.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ class VerdictTest {
                 0,
                 syncsPerOp,
                 0,
+                Map.of(),
                 0,
                 failures,
                 "the disk is full",

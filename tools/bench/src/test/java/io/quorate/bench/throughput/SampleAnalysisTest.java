@@ -2,10 +2,12 @@ package io.quorate.bench.throughput;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.bench.load.Cost;
 import io.quorate.bench.throughput.ClusterReport.Breakdown;
 import io.quorate.bench.throughput.ClusterReport.Comparison;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SampleAnalysisTest {
@@ -18,6 +20,15 @@ class SampleAnalysisTest {
     private final List<Breakdown> breakdowns = new ArrayList<>();
 
     private void sample(Combination combination, int round, double perSecond, long failures) {
+        sample(combination, round, perSecond, failures, Map.of());
+    }
+
+    private void sample(
+            Combination combination,
+            int round,
+            double perSecond,
+            long failures,
+            Map<Cost, Double> costs) {
         samples.add(
                 new Sample(
                         new Sample.Case(combination, LOAD),
@@ -31,6 +42,7 @@ class SampleAnalysisTest {
                         5,
                         6,
                         7,
+                        costs,
                         0,
                         failures,
                         failures == 0 ? "nothing failed" : "Unknown",
@@ -39,6 +51,21 @@ class SampleAnalysisTest {
 
     private Comparison comparison() {
         return new SampleAnalysis(samples, breakdowns, 0.99).comparison(LOAD, RAFT, MOCK);
+    }
+
+    @Test
+    void medianOfACostLeavesOutTheSamplesThatLackIt() {
+        sample(RAFT, 1, 100, 0, Map.of(Cost.MESSAGES, 4.0));
+        sample(RAFT, 2, 100, 0, Map.of(Cost.MESSAGES, Double.NaN));
+        sample(RAFT, 3, 100, 0, Map.of(Cost.MESSAGES, 6.0));
+
+        assertThat(
+                        new SampleAnalysis(samples, breakdowns, 0.99)
+                                .summary(new Sample.Case(RAFT, LOAD))
+                                .orElseThrow()
+                                .costsPerOp())
+                .containsEntry(Cost.MESSAGES, 5.0)
+                .containsEntry(Cost.SYNCS, Double.NaN);
     }
 
     @Test
