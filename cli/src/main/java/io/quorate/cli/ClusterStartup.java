@@ -34,6 +34,9 @@ final class ClusterStartup {
     private final TreeMap<NodeId, String> waiting = new TreeMap<>();
     private final Set<NodeId> notAdded = new TreeSet<>();
 
+    /** The nodes whose port has accepted a connection. The others are not asked for a status. */
+    private final Set<NodeId> listening = new TreeSet<>();
+
     /** The nodes that wait to found the cluster, although they reach all that have not failed. */
     private final Set<NodeId> unfounded = new TreeSet<>();
 
@@ -207,10 +210,8 @@ final class ClusterStartup {
             String output = ServerOutput.lastLines(cluster.folder().log(node));
             return fail(node, "its process has exited; its last output:%n%s".formatted(output));
         }
-        StatusReply reply;
-        try {
-            reply = client.status(false).join();
-        } catch (RuntimeException e) {
+        StatusReply reply = ask(node, client);
+        if (reply == null) {
             waiting.put(node, "does not answer yet");
             return Optional.empty();
         }
@@ -230,6 +231,18 @@ final class ClusterStartup {
         // The node's process is about to restart the node, or to exit with advice.
         waiting.put(node, reply.getExplanation());
         return Optional.empty();
+    }
+
+    private @Nullable StatusReply ask(NodeId node, KvClient client) {
+        if (!listening.contains(node) && !cluster.listens(node)) {
+            return null;
+        }
+        listening.add(node);
+        try {
+            return client.status(false).join();
+        } catch (RuntimeException e) {
+            return null;
+        }
     }
 
     private Optional<StatusReply> fail(NodeId node, String reason) {

@@ -13,11 +13,14 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfigs;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A cluster of background processes on this machine: its folder, and the config in it. */
 record LocalCluster(ClusterFolder folder, Config config) {
@@ -86,17 +89,36 @@ record LocalCluster(ClusterFolder folder, Config config) {
 
     /** Whether any server answers at the endpoint of a node, whoever has started it. */
     boolean answers(NodeId node) {
-        HostPort address = HostPort.parse(endpoint(node));
-        // A client would retry a closed port until its timeout, so check the port first.
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
-        } catch (IOException e) {
+        if (!listens(node)) {
             return false;
         }
         try {
             status(node, FIRST_CALL_TIMEOUT);
             return true;
         } catch (RuntimeException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Whether the endpoint of a node accepts connections. A client's call to a closed port costs
+     * far more, and leaves the client trying to connect in the background.
+     */
+    boolean listens(NodeId node) {
+        HostPort address = HostPort.parse(endpoint(node));
+        try {
+            return Stream.of(InetAddress.getAllByName(address.host()))
+                    .anyMatch(host -> accepts(new InetSocketAddress(host, address.port())));
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private static boolean accepts(InetSocketAddress address) {
+        try (Socket socket = new Socket()) {
+            socket.connect(address, CONNECT_MILLIS);
+            return true;
+        } catch (IOException e) {
             return false;
         }
     }
