@@ -21,8 +21,8 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 /** The log of this process, on standard error. */
 public final class Logging {
 
-    private static final String OWN = "io.quorate";
-    private static final String OWN_FILE = "logback.configurationFile";
+    static final String OWN = "io.quorate";
+    static final String OWN_FILE = "logback.configurationFile";
     private static final String PATTERN =
             "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %msg%n";
 
@@ -122,8 +122,7 @@ public final class Logging {
         return limited;
     }
 
-    private static ConsoleAppender<ILoggingEvent> appender(
-            LoggerContext context, LogConfig.Format format) {
+    static ConsoleAppender<ILoggingEvent> appender(LoggerContext context, LogConfig.Format format) {
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
         appender.setContext(context);
         appender.setName("stderr");
