@@ -218,15 +218,21 @@ class LauncherTest {
     @MethodSource("shells")
     void onlyNodesUseTheAotCache(String shell) throws IOException, InterruptedException {
         Path cache = prepared(shell).resolve("classes.jsa.aot");
-        for (String command : List.of("serve", "up")) {
-            assertThat(launch(shell, command, "-Xmx1g -XX:+UseSerialGC"))
-                    .contains("<-XX:AOTCache=" + cache + ">")
-                    .doesNotContain("-Xshare", "SharedArchiveFile");
+        assertThat(launch(shell, "serve", "-Xmx1g -XX:+UseSerialGC"))
+                .contains("<-XX:AOTCache=" + cache + ">")
+                .doesNotContain("-Xshare", "SharedArchiveFile");
+        for (String command : List.of("up", "cluster", "bench")) {
+            assertThat(launch(shell, command, ""))
+                    .contains("<-Dquorate.serving.cache=" + cache + ">", "SharedArchiveFile")
+                    .doesNotContain("AOTCache");
         }
-        assertThat(launch(shell, "bench", ""))
-                .contains("<-Dquorate.serving.cache=" + cache + ">", "SharedArchiveFile")
-                .doesNotContain("AOTCache");
         assertThat(launch(shell, "kv", "")).contains("SharedArchiveFile").doesNotContain("AOT");
+    }
+
+    @Test
+    void aCollectorOfTheUserIsTheOnlyOne() throws IOException, InterruptedException {
+        prepared("sh");
+        assertThat(launch("sh", "up", "-XX:+UseZGC")).doesNotContain("UseSerialGC", "UseG1GC");
     }
 
     @Test

@@ -50,6 +50,10 @@ class LocalClusterIT {
                         "--wait=150",
                         "--json");
         assertThat(up.exit()).as(up.err()).isZero();
+        assertThat(directory.resolve("cluster/log/node-1.log"))
+                .as("a node has a log, unlike the command that has started it")
+                .content()
+                .contains(" INFO ");
         String endpoints = found(ENDPOINTS, up.lastLine());
         run("kv", "put", "before", "1", "--endpoints", endpoints, "--timeout", "60");
         run("up", folder());

@@ -3,7 +3,6 @@ package io.quorate.cli.local;
 import io.quorate.api.NodeId;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.protocol.KvRole;
-import io.quorate.process.SameJava;
 import io.quorate.server.config.PlainPath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,7 +183,7 @@ public final class ClusterFolder {
     public ProcessHandle start(NodeId node, Class<?> main) throws IOException {
         DurableFiles.createDirectories(logs());
         DurableFiles.createDirectories(run());
-        List<String> command = SameJava.command(main, ExitReason.prepare(exitFile(node)));
+        List<String> command = NodeJvm.command(main, ExitReason.prepare(exitFile(node)));
         command.addAll(PidFile.arguments(config(), node));
         Process process = ServerLaunch.startDetached(command, log(node));
         try {

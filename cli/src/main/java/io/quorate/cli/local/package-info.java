@@ -7,8 +7,8 @@
  *   <li>A new cluster: {@link NewCluster}, {@code NewClusterToml}, {@link NewPorts}, {@code
  *       NewUsers}, {@link NodeCertificates}.
  *   <li>Its members: {@link FolderMembers}, {@code NewAddresses}, {@code ConfigText}.
- *   <li>Its processes: {@link ServerLaunch}, {@code PidFile}, {@link ServerOutput}, {@link
- *       ExitReason}.
+ *   <li>Its processes: {@link NodeJvm}, {@link ServerLaunch}, {@code PidFile}, {@link
+ *       ServerOutput}, {@link ExitReason}.
  * </ul>
  */
 @NullMarked

@@ -1,6 +1,7 @@
 package io.quorate.bench.cluster;
 
 import com.google.common.io.Closer;
+import io.quorate.cli.local.NodeJvm;
 import io.quorate.cli.local.ServerLaunch;
 import io.quorate.process.SameJava;
 import java.io.IOException;
@@ -11,18 +12,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JVM with this JVM's options and class path, which can be killed and started again. Its main
- * method calls {@link #awaitParentExit}, so that it never outlives this process.
+ * A JVM with this JVM's class path, which can be killed and started again. Its main method calls
+ * {@link #awaitParentExit}, so that it never outlives this process.
  */
 public final class ChildJvm {
 
     /** JVM options for a child that shares the machine's memory with a few other JVMs. */
     public static final List<String> SHARED_MEMORY = List.of("-Xms256m", "-XX:MaxRAMPercentage=15");
-
-    static final String AOT_CACHE = "-XX:AOTCache=";
 
     private static final int LAST_LINES = 5;
 
@@ -35,37 +35,29 @@ public final class ChildJvm {
      * Describes a child without starting it.
      *
      * @param name names the child in messages
-     * @param options JVM options, which take precedence over those of this JVM
+     * @param java the command up to the main class, from {@link #java} or {@link #javaOfNodes}
      * @param log the file that the child's output is appended to
      * @param closer kills the child when it is closed
      */
     public ChildJvm(
-            String name,
-            Class<?> main,
-            List<String> options,
-            List<String> arguments,
-            Path log,
-            Closer closer) {
+            String name, List<String> java, List<String> arguments, Path log, Closer closer) {
         this.name = name;
-        this.command = SameJava.command(main, options.toArray(String[]::new));
-        if (options.stream().anyMatch(option -> option.startsWith(AOT_CACHE))) {
-            // Java refuses to start with both a cache and the class archive of this JVM.
-            command.removeIf(option -> option.startsWith("-XX:SharedArchiveFile="));
-        }
-        this.command.addAll(arguments);
+        this.command = Stream.concat(java.stream(), arguments.stream()).toList();
         this.log = log;
         closer.register(this::kill);
     }
 
+    /** A JVM with the options of this one, and then these. */
+    public static List<String> java(Class<?> main, List<String> options) {
+        return SameJava.command(main, options.toArray(String[]::new));
+    }
+
     /**
-     * The JVM options that the {@code quorate} script uses for nodes, and passes to this process in
-     * a system property. Returns the fallback if the script did not start this process.
+     * A JVM with the options of nodes, or with the fallback if the {@code quorate} script did not
+     * start this process.
      */
-    public static List<String> nodeOptions(List<String> fallback) {
-        String serving = System.getProperty("quorate.serving", "");
-        return serving.isEmpty()
-                ? fallback
-                : List.of(("-XX:-UseParallelGC " + serving).split(" +"));
+    public static List<String> javaOfNodes(Class<?> main, List<String> fallback) {
+        return NodeJvm.hasOptions() ? NodeJvm.command(main) : java(main, fallback);
     }
 
     /** In a child: blocks until standard input ends, which it does when the parent exits. */

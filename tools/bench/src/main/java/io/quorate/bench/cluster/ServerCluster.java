@@ -63,8 +63,7 @@ public final class ServerCluster {
             ChildJvm jvm =
                     new ChildJvm(
                             "node " + id,
-                            ServerMain.class,
-                            jvmOptions(),
+                            ChildJvm.javaOfNodes(ServerMain.class, List.of("-Xms64m", "-Xmx512m")),
                             Stream.concat(
                                             Stream.of(
                                                     configFile.toString(),
@@ -84,19 +83,6 @@ public final class ServerCluster {
         }
         this.cluster = new Cluster<>(parts.engine() + "/" + parts.transport(), nodes, WAIT_TIMEOUT);
         this.client = connect(clientConfig(KvProtocol.DEFAULT, CALL_TIMEOUT));
-    }
-
-    /**
-     * The JVM options of nodes, with their AOT cache if the {@code quorate} script has found one.
-     */
-    private static List<String> jvmOptions() {
-        List<String> options =
-                new ArrayList<>(ChildJvm.nodeOptions(List.of("-Xms64m", "-Xmx512m")));
-        String cache = System.getProperty("quorate.serving.cache", "");
-        if (!cache.isEmpty()) {
-            options.add(ChildJvm.AOT_CACHE + cache);
-        }
-        return options;
     }
 
     public Cluster<ServerNode> cluster() {

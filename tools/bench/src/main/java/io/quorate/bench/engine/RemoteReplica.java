@@ -28,8 +28,7 @@ final class RemoteReplica implements Replica {
         this.jvm =
                 new ChildJvm(
                         "node " + id,
-                        ReplicaMain.class,
-                        ChildJvm.SHARED_MEMORY,
+                        ChildJvm.java(ReplicaMain.class, ChildJvm.SHARED_MEMORY),
                         List.of(Integer.toString(port), config.toJson()),
                         config.path(".log"),
                         closer);

@@ -41,8 +41,7 @@ final class ChildNode {
         this.jvm =
                 new ChildJvm(
                         "node " + id,
-                        NodeMain.class,
-                        ChildJvm.nodeOptions(ChildJvm.SHARED_MEMORY),
+                        ChildJvm.javaOfNodes(NodeMain.class, ChildJvm.SHARED_MEMORY),
                         arguments,
                         folder.resolve("node-" + id + ".log"),
                         closer);

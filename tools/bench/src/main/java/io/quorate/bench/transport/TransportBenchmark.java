@@ -97,7 +97,12 @@ final class TransportBenchmark {
         }
         Path log = TemporaryFolder.create(TemporaryFolder.SYSTEM, closer).resolve("echo.log");
         ChildJvm child =
-                new ChildJvm("the echoes", EchoMain.class, List.of(), arguments, log, closer);
+                new ChildJvm(
+                        "the echoes",
+                        ChildJvm.java(EchoMain.class, List.of()),
+                        arguments,
+                        log,
+                        closer);
         child.start();
         links.put(NettyEcho.BYTES, new NettyLink(ports.get(0), options.size, false, child, closer));
         links.put(NettyEcho.FRAMES, new NettyLink(ports.get(1), options.size, true, child, closer));

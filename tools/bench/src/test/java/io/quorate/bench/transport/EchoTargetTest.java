@@ -37,8 +37,7 @@ class EchoTargetTest {
 
     private Load start(int batch, int slots) throws InterruptedException {
         ChildJvm unstarted =
-                new ChildJvm(
-                        "none", EchoMain.class, List.of(), List.of(), Path.of(""), Closer.create());
+                new ChildJvm("none", List.of(), List.of(), Path.of(""), Closer.create());
         Load load =
                 Load.closed(
                         new EchoTarget(
