@@ -1,5 +1,6 @@
 package io.quorate.kv.rocksdb;
 
+import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,7 +45,13 @@ final class Backlog implements AutoCloseable {
 
     void add(Batch batch) throws IOException {
         try {
-            batch.forEach(this::add);
+            for (Row entry : batch.entries()) {
+                Bytes value = entry.value();
+                add(
+                        entry.family(),
+                        entry.key().toByteArray(),
+                        value == null ? null : value.toByteArray());
+            }
         } catch (RocksDBException e) {
             throw db.failure("cannot keep a write in memory", e);
         }

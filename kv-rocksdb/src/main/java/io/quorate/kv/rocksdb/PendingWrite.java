@@ -52,12 +52,9 @@ final class PendingWrite {
     /** The number of operations that create a family, from the current one on. */
     private int creationsLeft;
 
-    /** The size of the keys and values of {@link #rows}. */
-    private long payload;
-
     private TreeMap<String, Family> families;
     private boolean familiesChanged;
-    private boolean isEncoded;
+    private boolean isComplete;
     private long position;
 
     /** The outcome that all successful operations at the current position share. */
@@ -113,7 +110,6 @@ final class PendingWrite {
                 public Remainder onPut(KvOperation.Put put) {
                     int family = existing(put.columnFamily()).number();
                     rows.add(new Row(family, put.key(), put.value()));
-                    payload += put.key().size() + put.value().size();
                     return NOTHING;
                 }
 
@@ -121,7 +117,6 @@ final class PendingWrite {
                 public Remainder onDelete(KvOperation.Delete delete) {
                     int family = existing(delete.columnFamily()).number();
                     rows.add(new Row(family, delete.key(), null));
-                    payload += delete.key().size();
                     return NOTHING;
                 }
 
@@ -163,7 +158,6 @@ final class PendingWrite {
         if (keys.isPresent()) {
             for (Bytes key : keys.get()) {
                 rows.add(new Row(family.number(), key, null));
-                payload += key.size();
             }
             emptied.add(family);
         } else {
@@ -191,39 +185,30 @@ final class PendingWrite {
     }
 
     /**
-     * The encoded operations and position. A large batch is sorted by key, since RocksDB inserts a
-     * row faster if it is near the previous one. Of several rows for one key, a sorted batch keeps
-     * only the last. No operation may be added after this call.
+     * The operations and the position. A large batch is sorted by key, since RocksDB inserts a row
+     * faster if it is near the previous one. Of several rows for one key, a sorted batch keeps only
+     * the last. No operation may be added after this call.
      */
     Batch batch() {
-        if (isEncoded) {
+        if (isComplete) {
             return batch;
         }
-        isEncoded = true;
+        isComplete = true;
         boolean sorted = rows.size() >= SORTED_MIN;
         if (sorted) {
             rows.sort(BY_FAMILY_AND_KEY);
         }
-        batch.expect(rows.size() + 1, payload);
         for (int i = 0; i < rows.size(); i++) {
             boolean replaced =
                     sorted
                             && i + 1 < rows.size()
                             && BY_FAMILY_AND_KEY.compare(rows.get(i), rows.get(i + 1)) == 0;
             if (!replaced) {
-                add(rows.get(i));
+                batch.add(rows.get(i));
             }
         }
         Catalog.putPosition(batch, position);
         return batch;
-    }
-
-    private void add(Row row) {
-        if (row.value() == null) {
-            batch.delete(row.family(), row.key());
-        } else {
-            batch.put(row.family(), row.key(), row.value());
-        }
     }
 
     /** The rows that are written. If several have the same key, the last one wins. */
