@@ -52,20 +52,22 @@ final class ReplyReader {
     Object read() {
         budget.step(VALUE_STEPS);
         char type = next();
-        String line = line();
         return switch (type) {
-            case '+' -> tagged("ok", budget.paid(line), budget);
-            case '-' -> tagged("err", budget.paid(line), budget);
-            case '(' -> tagged("big_number", budget.paid(line), budget);
+            case '+' -> tagged("ok", budget.paid(line()), budget);
+            case '-' -> tagged("err", budget.paid(line()), budget);
+            case '(' -> tagged("big_number", budget.paid(line()), budget);
             case ',' ->
                     tagged(
                             "double",
-                            Objects.requireNonNull(NumberParser.parse(line, budget)),
+                            Objects.requireNonNull(NumberParser.parse(line(), budget)),
                             budget);
-            case ':' -> (double) Long.parseLong(line);
-            case '#' -> line.equals("t");
-            case '_' -> NIL;
-            default -> sized(type, Integer.parseInt(line));
+            case ':' -> (double) number();
+            case '#' -> line().equals("t");
+            case '_' -> {
+                skipLineEnd();
+                yield NIL;
+            }
+            default -> sized(type, Math.toIntExact(number()));
         };
     }
 
@@ -74,7 +76,7 @@ final class ReplyReader {
             return false;
         } else if (type == '$' || type == '=') {
             Object value = type == '$' ? string(size) : verbatim(size);
-            line();
+            skipLineEnd();
             return value;
         }
         LuaTable table = new LuaTable(budget);
@@ -121,6 +123,26 @@ final class ReplyReader {
         }
         next();
         return line.toString();
+    }
+
+    private void skipLineEnd() {
+        next();
+        next();
+    }
+
+    /** Reads a line that is an integer. */
+    private long number() {
+        long sign = 1;
+        long number = 0;
+        for (char next = next(); next != '\r'; next = next()) {
+            if (next == '-') {
+                sign = -1;
+            } else {
+                number = number * 10 + sign * (next - '0');
+            }
+        }
+        next();
+        return number;
     }
 
     private char next() {

@@ -103,7 +103,7 @@ final class ScriptClient {
             return denial(request.word(0), null, request) == null;
         }
         DataCommand command =
-                find(request)
+                find(request.word(0), request)
                         .orElseThrow(
                                 () ->
                                         new RespError(
@@ -135,7 +135,7 @@ final class ScriptClient {
             databases.refuseIf(denial(name, null, request));
             return answer(name, request);
         }
-        DataCommand command = command(request);
+        DataCommand command = command(name, request);
         Permit permit = databases.permit();
         if (permit != null && permit.forbidden().contains(command.name())) {
             databases.refuseIf(Denial.ofCommand(command.name()));
@@ -151,9 +151,9 @@ final class ScriptClient {
         return databases.execute(database, request, isResp3);
     }
 
-    private DataCommand command(Request request) {
+    private DataCommand command(String name, Request request) {
         DataCommand command =
-                find(request)
+                find(name, request)
                         .orElseThrow(
                                 () ->
                                         new RespError(
@@ -162,9 +162,8 @@ final class ScriptClient {
         return command;
     }
 
-    private Optional<DataCommand> find(Request request) {
+    private Optional<DataCommand> find(String name, Request request) {
         CommandTable<DataCommand> commands = databases.commands();
-        String name = request.word(0);
         return commands.named(name)
                 .or(
                         () ->

@@ -22,7 +22,7 @@ public final class Doubles {
     private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
     private static final Pattern LEADING_SPACE = Pattern.compile("^\\s++(?=.)");
 
-    private static final int EXACT_DIGITS_MAX = 15;
+    private static final int WHOLE_DIGITS_MAX = 18;
     private static final int DIGITS = 17;
     private static final MathContext ROUNDING = new MathContext(DIGITS, RoundingMode.HALF_EVEN);
     private static final int PLAIN_EXPONENT_MIN = -4;
@@ -69,6 +69,9 @@ public final class Doubles {
      */
     public static OptionalDouble parseLeniently(Bytes bytes) {
         String text = Text.of(bytes);
+        if (isWhole(text)) {
+            return parse(text, true);
+        }
         int end = text.indexOf('\0');
         String number =
                 LEADING_SPACE.matcher(end < 0 ? text : text.substring(0, end)).replaceFirst("");
@@ -97,9 +100,9 @@ public final class Doubles {
         return isOutOfRange && !mayBeOutOfRange ? OptionalDouble.empty() : OptionalDouble.of(value);
     }
 
-    /** Whether a text is only digits, and so few that a double holds its number exactly. */
+    /** Whether a text is only digits, and so few that a long holds its number. */
     private static boolean isWhole(String text) {
-        boolean isWhole = !text.isEmpty() && text.length() <= EXACT_DIGITS_MAX;
+        boolean isWhole = !text.isEmpty() && text.length() <= WHOLE_DIGITS_MAX;
         for (int i = 0; isWhole && i < text.length(); i++) {
             isWhole = text.charAt(i) >= '0' && text.charAt(i) <= '9';
         }

@@ -33,6 +33,23 @@ public final class Pieces {
         buffer[end++] = (byte) oneByte;
     }
 
+    /** Appends a number in decimal digits. */
+    void addDecimal(long number) {
+        if (number < 0) {
+            add('-');
+        }
+        int digits = 1;
+        for (long rest = number / 10; rest != 0; rest /= 10) {
+            digits++;
+        }
+        reserve(digits);
+        long rest = number;
+        for (int at = end + digits - 1; at >= end; at--, rest /= 10) {
+            buffer[at] = (byte) ('0' + Math.abs(rest % 10));
+        }
+        end += digits;
+    }
+
     public void add(Bytes bytes) {
         if (bytes.size() >= SHARED_BYTES_MIN) {
             closeBuffer();
@@ -49,6 +66,9 @@ public final class Pieces {
     }
 
     public List<Bytes> toList() {
+        if (closed.isEmpty()) {
+            return List.of(open());
+        }
         List<Bytes> all = new ArrayList<>(closed.size() + 1);
         all.addAll(closed);
         all.add(open());

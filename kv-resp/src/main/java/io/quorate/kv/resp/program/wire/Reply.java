@@ -45,7 +45,7 @@ public final class Reply {
     }
 
     public Reply integer(long value) {
-        return line(':', Long.toString(value));
+        return header(':', value);
     }
 
     /** Writes a boolean as the integer 1 or 0. */
@@ -164,8 +164,10 @@ public final class Reply {
         return out.toList();
     }
 
-    private Reply header(char type, int number) {
-        return line(type, Integer.toString(number));
+    private Reply header(char type, long number) {
+        out.add(type);
+        out.addDecimal(number);
+        return endLine();
     }
 
     private Reply line(char type, String text) {

@@ -11,8 +11,6 @@ import java.util.OptionalLong;
  */
 public final class Text {
 
-    private static final int INTEGER_LETTERS_MAX = 20;
-
     private Text() {}
 
     public static String of(Bytes bytes) {
@@ -44,18 +42,21 @@ public final class Text {
      * else.
      */
     public static OptionalLong integer(Bytes bytes) {
-        if (bytes.size() > INTEGER_LETTERS_MAX) {
+        int first = !bytes.isEmpty() && bytes.get(0) == '-' ? 1 : 0;
+        if (first == bytes.size() || (bytes.get(first) == '0' && bytes.size() > 1)) {
             return OptionalLong.empty();
         }
-        String text = of(bytes);
-        try {
-            long value = Long.parseLong(text);
-            return Long.toString(value).equals(text)
-                    ? OptionalLong.of(value)
-                    : OptionalLong.empty();
-        } catch (NumberFormatException e) {
-            return OptionalLong.empty();
+        // Counts downwards, since the smallest number has no positive counterpart.
+        long lowest = first == 1 ? Long.MIN_VALUE : -Long.MAX_VALUE;
+        long negated = 0;
+        for (int i = first; i < bytes.size(); i++) {
+            int digit = bytes.get(i) - '0';
+            if (digit < 0 || digit > 9 || negated < lowest / 10 || negated * 10 < lowest + digit) {
+                return OptionalLong.empty();
+            }
+            negated = negated * 10 - digit;
         }
+        return OptionalLong.of(first == 1 ? negated : -negated);
     }
 
     /** Like {@link #integer}, but throws a {@link RespError} for invalid input. */
