@@ -3,9 +3,11 @@ package io.quorate.kv.resp.program.data;
 import io.quorate.api.Bytes;
 import java.util.Arrays;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a {@link Tree}: a sequence of cells, kept in its stored form and edited in place.
+ * A node of a {@link Tree}: a sequence of cells, kept in its stored form. The first edit copies
+ * that form, and later ones work in place.
  *
  * <p>The stored form is one byte, 0 for a leaf and 1 for an inner page, and then the cells. A cell
  * is the length of its key and of its value as varints, the key, and the value. In an inner page, a
@@ -21,43 +23,60 @@ final class Page {
     private static final int NUMBER_BYTES = 6;
     private static final int COUNT_BYTES = 5;
 
-    private byte[] data;
+    /** The room that a page gets beyond its size if it grows again. */
+    private static final int SPARE_BYTES = LEAF_BYTES_MAX / 4;
+
+    /** The stored form, and then any spare room. */
+    private Bytes data;
+
+    /** The array of {@link #data} if it may be edited; null while that is shared. */
+    private byte @Nullable [] own;
 
     /** The offset of each cell, and then the end of the last one. */
-    private int[] starts = new int[16];
+    private int[] starts;
 
     private int cells;
 
-    private Page(byte[] data) {
+    private Page(Bytes data) {
         this.data = data;
+        this.starts = new int[4 + Math.min(data.size(), bytesMax()) / 16];
         int at = 1;
-        while (at < data.length) {
+        while (at < data.size()) {
             starts[cells++] = at;
             reserveCell();
-            int valueLength = afterVarint(at);
-            at = afterVarint(valueLength) + varint(at) + varint(valueLength);
+            at = afterCell(at);
         }
         starts[cells] = at;
     }
 
     static Page empty(boolean isLeaf) {
-        return new Page(new byte[] {isLeaf ? LEAF : INNER});
+        return new Page(Bytes.wrap(new byte[] {isLeaf ? LEAF : INNER}));
     }
 
     static Page decode(Bytes stored) {
-        return new Page(stored.toByteArray());
+        return new Page(stored);
     }
 
     static boolean isLeaf(Bytes stored) {
         return stored.get(0) == LEAF;
     }
 
+    /** The stored form. It has no spare room, since a store may keep it. */
     Bytes encode() {
-        return copy(0, bytes());
+        if (own == null || own.length > bytes()) {
+            return copy(0, bytes());
+        }
+        own = null;
+        return data;
+    }
+
+    /** The stored form, followed by a trailer. */
+    Bytes encode(Bytes trailer) {
+        return data.slice(0, bytes()).concat(trailer);
     }
 
     boolean isLeaf() {
-        return data[0] == LEAF;
+        return isLeaf(data);
     }
 
     int cells() {
@@ -95,17 +114,29 @@ final class Page {
 
     /** As {@link #value}, without a copy. It is valid until the page changes. */
     Bytes sharedValue(int cell) {
-        return Bytes.wrap(data, valueStart(cell), starts[cell + 1] - valueStart(cell));
+        return data.slice(valueStart(cell), starts[cell + 1]);
     }
 
     /** Replaces a part of a value. */
     void overwrite(int cell, int offset, Bytes patch) {
         Objects.checkFromIndexSize(offset, patch.size(), starts[cell + 1] - valueStart(cell));
-        patch.copyTo(data, valueStart(cell) + offset);
+        patch.copyTo(editable(), valueStart(cell) + offset);
     }
 
     int compareKey(int cell, Bytes key) {
-        return Bytes.wrap(data, keyStart(cell), varint(starts[cell])).compareTo(key);
+        int start = keyStart(cell);
+        int length = varint(starts[cell]);
+        int common = Math.min(length, key.size());
+        int at = 0;
+        while (at + Long.BYTES <= common && data.getLong(start + at) == key.getLong(at)) {
+            at += Long.BYTES;
+        }
+        while (at < common && data.get(start + at) == key.get(at)) {
+            at++;
+        }
+        return at < common
+                ? Byte.compareUnsigned(data.get(start + at), key.get(at))
+                : length - key.size();
     }
 
     /**
@@ -128,16 +159,16 @@ final class Page {
     }
 
     long child(int cell) {
-        return number(starts[cell + 1] - COUNT_BYTES - NUMBER_BYTES, NUMBER_BYTES);
+        return numberBefore(starts[cell + 1] - COUNT_BYTES, NUMBER_BYTES);
     }
 
     /** The number of leaf cells in the subtree of a cell; 1 in a leaf. */
     long count(int cell) {
-        return isLeaf() ? 1 : number(starts[cell + 1] - COUNT_BYTES, COUNT_BYTES);
+        return isLeaf() ? 1 : numberBefore(starts[cell + 1], COUNT_BYTES);
     }
 
     void setCount(int cell, long count) {
-        putNumber(data, starts[cell + 1] - COUNT_BYTES, COUNT_BYTES, count);
+        putNumber(editable(), starts[cell + 1] - COUNT_BYTES, COUNT_BYTES, count);
     }
 
     /** The sum of {@link #count} over all cells before the given one. */
@@ -164,32 +195,53 @@ final class Page {
     }
 
     void insert(int cell, Bytes key, Bytes value) {
-        int at = starts[cell];
+        replace(cell, cell, key, value);
+    }
+
+    /** Replaces the cells from {@code from} (inclusive) to {@code to} (exclusive) by one cell. */
+    void replace(int from, int to, Bytes key, Bytes value) {
         int length =
                 varintBytes(key.size()) + varintBytes(value.size()) + key.size() + value.size();
-        int end = bytes();
-        if (end + length > data.length) {
-            data = Arrays.copyOf(data, end + length + LEAF_BYTES_MAX / 4);
-        }
-        System.arraycopy(data, at, data, at + length, end - at);
-        int keyStart = putVarint(putVarint(at, key.size()), value.size());
-        key.copyTo(data, keyStart);
-        value.copyTo(data, keyStart + key.size());
-        cells++;
-        reserveCell();
-        for (int i = cells; i > cell; i--) {
-            starts[i] = starts[i - 1] + length;
-        }
+        splice(from, to, 1, length);
+        byte[] target = editable();
+        int keyStart = putVarint(target, putVarint(target, starts[from], key.size()), value.size());
+        key.copyTo(target, keyStart);
+        value.copyTo(target, keyStart + key.size());
     }
 
     /** Removes the cells from {@code from} (inclusive) to {@code to} (exclusive). */
     void remove(int from, int to) {
-        int length = starts[to] - starts[from];
-        System.arraycopy(data, starts[to], data, starts[from], bytes() - starts[to]);
-        for (int i = to; i <= cells; i++) {
-            starts[i - (to - from)] = starts[i] - length;
+        splice(from, to, 0, 0);
+    }
+
+    /** Replaces a range of cells by the room for no cell or one, of this length. */
+    private void splice(int from, int to, int newCells, int length) {
+        int at = starts[from];
+        int growth = at + length - starts[to];
+        int size = bytes() + growth;
+        Bytes tail = data.slice(starts[to], bytes());
+        if (own == null || size > own.length) {
+            own = new byte[own == null ? size : size + SPARE_BYTES];
+            data.slice(0, at).copyTo(own, 0);
+            data = Bytes.wrap(own);
         }
-        cells -= to - from;
+        tail.copyTo(own, at + length);
+
+        int moved = cells + 1 - to;
+        cells += newCells - (to - from);
+        reserveCell();
+        System.arraycopy(starts, to, starts, from + newCells, moved);
+        for (int i = from + newCells; i <= cells; i++) {
+            starts[i] += growth;
+        }
+    }
+
+    private byte[] editable() {
+        if (own == null) {
+            own = data.slice(0, bytes()).toByteArray();
+            data = Bytes.wrap(own);
+        }
+        return own;
     }
 
     /**
@@ -201,10 +253,10 @@ final class Page {
         while (cell < cells - cellsMin() && starts[cell] < bytes() / 2) {
             cell++;
         }
-        byte[] right = Arrays.copyOfRange(data, starts[cell] - 1, bytes());
-        right[0] = data[0];
+        byte[] right = data.slice(starts[cell] - 1, bytes()).toByteArray();
+        right[0] = data.get(0);
         cells = cell;
-        return new Page(right);
+        return new Page(Bytes.wrap(right));
     }
 
     /**
@@ -235,12 +287,12 @@ final class Page {
 
     private void reserveCell() {
         if (cells == starts.length) {
-            starts = Arrays.copyOf(starts, 4 * cells);
+            starts = Arrays.copyOf(starts, 2 * cells);
         }
     }
 
     private Bytes copy(int from, int to) {
-        return from == to ? Bytes.EMPTY : Bytes.wrap(Arrays.copyOfRange(data, from, to));
+        return Bytes.wrap(data.slice(from, to).toByteArray());
     }
 
     private int keyStart(int cell) {
@@ -251,25 +303,36 @@ final class Page {
         return keyStart(cell) + varint(starts[cell]);
     }
 
+    private int afterCell(int start) {
+        int first = data.get(start);
+        int second = data.get(start + 1);
+        if (first >= 0 && second >= 0) {
+            return start + 2 + first + second;
+        }
+        int valueLength = afterVarint(start);
+        return afterVarint(valueLength) + varint(start) + varint(valueLength);
+    }
+
     private int varint(int at) {
-        return data[at] >= 0 ? data[at] : (data[at] & 0x7F) | varint(at + 1) << 7;
+        int first = data.get(at);
+        return first >= 0 ? first : (first & 0x7F) | varint(at + 1) << 7;
     }
 
     private int afterVarint(int start) {
         int at = start;
-        while (data[at] < 0) {
+        while (data.get(at) < 0) {
             at++;
         }
         return at + 1;
     }
 
-    private int putVarint(int start, int value) {
+    private static int putVarint(byte[] target, int start, int value) {
         int at = start;
         int rest = value;
         for (; rest > 0x7F; rest >>>= 7) {
-            data[at++] = (byte) (rest | 0x80);
+            target[at++] = (byte) (rest | 0x80);
         }
-        data[at] = (byte) rest;
+        target[at] = (byte) rest;
         return at + 1;
     }
 
@@ -277,12 +340,11 @@ final class Page {
         return (Integer.SIZE - Integer.numberOfLeadingZeros(value | 1) + 6) / 7;
     }
 
-    private long number(int at, int bytes) {
-        long number = 0;
-        for (int i = at; i < at + bytes; i++) {
-            number = number << Byte.SIZE | Byte.toUnsignedLong(data[i]);
-        }
-        return number;
+    /**
+     * Reads a number of an inner cell, which has at least eight bytes of the page before its end.
+     */
+    private long numberBefore(int end, int bytes) {
+        return data.getLong(end - Long.BYTES) & ((1L << (Byte.SIZE * bytes)) - 1);
     }
 
     private static void putNumber(byte[] target, int at, int bytes, long number) {

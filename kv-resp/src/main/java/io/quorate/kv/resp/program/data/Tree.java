@@ -86,13 +86,12 @@ public final class Tree {
         isChanged = false;
         return root.isLeaf()
                 ? root.encode()
-                : root.encode()
-                        .concat(
-                                Bytes.wrap(
-                                        ByteBuffer.allocate(TRAILER_BYTES)
-                                                .putLong(id)
-                                                .putLong(lastPageNumber)
-                                                .array()));
+                : root.encode(
+                        Bytes.wrap(
+                                ByteBuffer.allocate(TRAILER_BYTES)
+                                        .putLong(id)
+                                        .putLong(lastPageNumber)
+                                        .array()));
     }
 
     /** How many fewer cells it has than at the last call, or when it was opened. */
@@ -323,8 +322,7 @@ public final class Tree {
     private void replace(Place place, int cells, Bytes key, Bytes value) {
         long bytes = (long) key.size() + value.size();
         pages.budget().spend(CELL_STEPS + bytes + place.page().bytes() / 16);
-        place.page().remove(place.cell(), place.cell() + cells);
-        place.page().insert(place.cell(), key, value);
+        place.page().replace(place.cell(), place.cell() + cells, key, value);
         rebalance(place, 1 - cells, bytes);
     }
 

@@ -79,14 +79,30 @@ class PageTest {
     }
 
     @Test
+    void editsChangeNeitherTheDecodedNorAnEncodedForm() {
+        Bytes stored = Bytes.wrap(new byte[] {0, 0, 1, 'a'});
+        Page page = Page.decode(stored);
+
+        page.overwrite(0, 0, Text.bytes("b"));
+        Bytes first = page.encode();
+        page.replace(0, 1, Bytes.EMPTY, Text.bytes("c"));
+        Bytes second = page.encode();
+        page.overwrite(0, 0, Text.bytes("d"));
+
+        assertThat(List.of(stored, first, second, page.encode()))
+                .map(Bytes::toHex)
+                .containsExactly("00000161", "00000162", "00000163", "00000164");
+    }
+
+    @Test
     void searchCountsTheSmallerUnsignedKeys() {
         TreeSet<String> keys = new TreeSet<>();
         while (keys.size() < 100) {
-            keys.add(Text.of(any(random.nextInt(3))));
+            keys.add(Text.of(anyKey()));
         }
         Page page = leaf(keys);
         for (int i = 0; i < 500; i++) {
-            Bytes key = any(random.nextInt(3));
+            Bytes key = anyKey();
             assertThat(page.search(0, key, true))
                     .isEqualTo(keys.headSet(Text.of(key), false).size());
             assertThat(page.search(0, key, false))
@@ -166,6 +182,10 @@ class PageTest {
         return IntStream.range(0, page.cells())
                 .mapToObj(i -> new Tree.Cell(page.key(i), page.value(i)))
                 .toList();
+    }
+
+    private Bytes anyKey() {
+        return Bytes.wrap(new byte[random.nextInt(20)]).concat(any(random.nextInt(3)));
     }
 
     private Bytes any(int size) {
