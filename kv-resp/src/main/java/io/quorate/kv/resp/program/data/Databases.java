@@ -67,7 +67,7 @@ public final class Databases {
         this.trimmedAtStep = context.work().steps();
         this.meta = context.table("meta");
         this.pageStore = new PageStore(context);
-        this.pages = new PageCache(pageStore, budget);
+        this.pages = new PageCache(pageStore, budget, has(Fix.DEFERRED_COUNTS));
         this.events = new KeyspaceEvents(context, meta);
         this.signals = new Signals(context);
         this.touched = new TouchedKeys(budget);

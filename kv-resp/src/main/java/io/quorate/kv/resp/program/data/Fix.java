@@ -47,7 +47,10 @@ public enum Fix {
      * What a push has handed to a blocked client waits for a node that was taken for gone. Only a
      * plain pop is ever put back, and not into a key that was deleted or has expired.
      */
-    LASTING_HANDOVER(5);
+    LASTING_HANDOVER(5),
+
+    /** An inner page whose counts alone have changed is not stored: its parent notes the change. */
+    DEFERRED_COUNTS(5);
 
     private static final List<Fix> ALL = List.of(values());
 

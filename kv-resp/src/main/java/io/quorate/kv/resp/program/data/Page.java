@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The stored form is one byte, 0 for a leaf and 1 for an inner page, and then the cells. A cell
  * is the length of its key and of its value as varints, the key, and the value. In an inner page, a
  * cell stands for a child: its key is a lower bound for the child's keys (ignored in the first
- * cell), and its value is the child's page number and the number of leaf cells below it.
+ * cell), and its value is the child's {@link Corrections}, if any, its page number (6 bytes), and
+ * the number of leaf cells below it (5 bytes).
  */
 final class Page {
 
@@ -169,6 +170,22 @@ final class Page {
 
     void setCount(int cell, long count) {
         putNumber(editable(), starts[cell + 1] - COUNT_BYTES, COUNT_BYTES, count);
+    }
+
+    /** The {@link Corrections} of a child. They are valid until the page changes. */
+    Bytes corrections(int cell) {
+        return data.slice(valueStart(cell), starts[cell + 1] - COUNT_BYTES - NUMBER_BYTES);
+    }
+
+    void setCorrections(int cell, Bytes corrections) {
+        if (!corrections.equals(corrections(cell))) {
+            int end = starts[cell + 1];
+            replace(
+                    cell,
+                    cell + 1,
+                    key(cell),
+                    corrections.concat(data.slice(end - COUNT_BYTES - NUMBER_BYTES, end)));
+        }
     }
 
     /** The sum of {@link #count} over all cells before the given one. */

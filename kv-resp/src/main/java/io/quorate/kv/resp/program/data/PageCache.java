@@ -1,5 +1,6 @@
 package io.quorate.kv.resp.program.data;
 
+import io.quorate.api.Bytes;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,6 +8,9 @@ import java.util.Map;
 /**
  * A write-back cache of the pages of all trees, for one program call. The commands of a batch share
  * the reads and writes of the upper pages.
+ *
+ * <p>Invariant: a cached page is up to date, and so is a stored page with its {@link Corrections}.
+ * A dirty page has none.
  */
 final class PageCache {
 
@@ -18,6 +22,7 @@ final class PageCache {
     private final PageStore store;
     private final Budget budget;
     private final long bytesMax;
+    private final boolean defersCounts;
     private Map<Address, Page> pages = new HashMap<>();
 
     /** The changed pages, in the order of their first change. */
@@ -25,7 +30,11 @@ final class PageCache {
 
     private long bytes;
 
-    PageCache(PageStore store, Budget budget) {
+    /**
+     * @param defersCounts whether the program has {@link Fix#DEFERRED_COUNTS}
+     */
+    PageCache(PageStore store, Budget budget, boolean defersCounts) {
+        this.defersCounts = defersCounts;
         this.store = store;
         this.budget = budget;
         this.bytesMax = budget.limits().pageBytesMax();
@@ -39,11 +48,12 @@ final class PageCache {
         return store.newId();
     }
 
-    Page get(long tree, long number) {
+    Page get(long tree, long number, Bytes corrections) {
         Address address = new Address(tree, number);
         Page page = pages.get(address);
         if (page == null) {
             page = Page.decode(store.get(tree, number));
+            Corrections.apply(corrections, page);
             if (bytes < bytesMax) {
                 add(address, page);
             }
@@ -67,6 +77,11 @@ final class PageCache {
             add(address, page);
             budget.changed(page.bytes());
         }
+    }
+
+    /** Whether a changed count of this page may go into its {@link Corrections}. */
+    boolean mayDeferCounts(long tree, long number) {
+        return defersCounts && !dirty.containsKey(new Address(tree, number));
     }
 
     void delete(long tree, long number) {

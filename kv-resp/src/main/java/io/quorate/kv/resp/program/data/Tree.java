@@ -35,7 +35,7 @@ public final class Tree {
      * The position of a cell, or where a new cell would be inserted, with the path from the root to
      * its page.
      */
-    private record Place(@Nullable Place parent, long number, Page page, int cell) {
+    private record Place(@Nullable Place parent, Page page, int cell) {
 
         long index() {
             return page.countBefore(cell) + (parent == null ? 0 : parent.index());
@@ -140,8 +140,7 @@ public final class Tree {
             place =
                     place.cell() == 0
                             ? find(place.index() - 1)
-                            : new Place(
-                                    place.parent(), place.number(), place.page(), place.cell() - 1);
+                            : new Place(place.parent(), place.page(), place.cell() - 1);
         }
         return new Cell(place.page().key(place.cell()), place.page().sharedValue(place.cell()));
     }
@@ -265,22 +264,22 @@ public final class Tree {
     }
 
     private Page child(Page parent, int cell) {
-        Page child = pages.get(id, parent.child(cell));
+        Page child = pages.get(id, parent.child(cell), parent.corrections(cell));
         Invariant.check(child.cells() > 0, "a page of a tree is empty", id, parent.child(cell));
         return child;
     }
 
     private Place find(Bytes key) {
         Place parent = null;
-        long number = 0;
-        for (Page page = root; ; page = pages.get(id, number)) {
+        Page page = root;
+        while (true) {
             pages.budget().spend(LEVEL_STEPS + key.size() / 4L);
             if (page.isLeaf()) {
                 checkCount(parent, page);
-                return new Place(parent, number, page, page.search(0, key, true));
+                return new Place(parent, page, page.search(0, key, true));
             }
-            parent = new Place(parent, number, page, page.search(1, key, false) - 1);
-            number = page.child(parent.cell());
+            parent = new Place(parent, page, page.search(1, key, false) - 1);
+            page = child(page, parent.cell());
         }
     }
 
@@ -290,20 +289,20 @@ public final class Tree {
      */
     private Place find(long index) {
         Place parent = null;
-        long number = 0;
         long rest = index;
-        for (Page page = root; ; page = pages.get(id, number)) {
+        Page page = root;
+        while (true) {
             pages.budget().spend(LEVEL_STEPS);
             if (page.isLeaf()) {
                 checkCount(parent, page);
-                return new Place(parent, number, page, (int) rest);
+                return new Place(parent, page, (int) rest);
             }
             int cell = 0;
             for (; cell < page.cells() - 1 && rest >= page.count(cell); cell++) {
                 rest -= page.count(cell);
             }
-            parent = new Place(parent, number, page, cell);
-            number = page.child(cell);
+            parent = new Place(parent, page, cell);
+            page = child(page, cell);
         }
     }
 
@@ -337,14 +336,11 @@ public final class Tree {
         isChanged = true;
         size += addedCells;
         Place child = leaf;
-        for (Place parent = leaf.parent(); parent != null; parent = parent.parent()) {
-            Page page = parent.page();
-            int cellsBefore = page.cells();
-            page.setCount(parent.cell(), page.count(parent.cell()) + addedCells);
-            store(page, parent.cell(), child.page(), addedCells < 0);
-            if (addedCells == 0 && page.cells() == cellsBefore) {
-                break;
-            }
+        boolean isEdited = true;
+        for (Place parent = leaf.parent();
+                parent != null && (isEdited || addedCells != 0);
+                parent = parent.parent()) {
+            isEdited = update(parent, child, isEdited, addedCells);
             child = parent;
         }
         resizeRoot();
@@ -354,6 +350,35 @@ public final class Tree {
                 root.cells(),
                 size);
         pages.endChange(addedBytes);
+    }
+
+    /**
+     * Passes a change of a page on to its parent.
+     *
+     * @param isEdited whether more than one count has changed in the child
+     * @return whether more than one count has changed in the parent
+     */
+    private boolean update(Place parent, Place child, boolean isEdited, int addedCells) {
+        Page page = parent.page();
+        int cell = parent.cell();
+        page.setCount(cell, page.count(cell) + addedCells);
+        Bytes corrections =
+                !isEdited && pages.mayDeferCounts(id, page.child(cell))
+                        ? Corrections.with(page.corrections(cell), child.cell(), addedCells)
+                        : null;
+        if (corrections != null) {
+            page.setCorrections(cell, corrections);
+            return true;
+        }
+        int cellsBefore = page.cells();
+        int bytesBefore = page.bytes();
+        store(page, cell, child.page(), addedCells < 0);
+        return page.cells() != cellsBefore || page.bytes() != bytesBefore;
+    }
+
+    private void markDirty(Page parent, int cell, Page child) {
+        parent.setCorrections(cell, Bytes.EMPTY);
+        pages.changed(id, parent.child(cell), child);
     }
 
     /**
@@ -372,7 +397,7 @@ public final class Tree {
             store(parent, cell + 1, right, false);
             store(parent, cell, child, false);
         } else {
-            pages.changed(id, parent.child(cell), child);
+            markDirty(parent, cell, child);
             if (hasShrunk && child.bytes() < child.bytesMax() / 4 && parent.cells() > 1) {
                 mergeIfSmall(parent, Math.max(0, cell - 1));
             }
@@ -385,7 +410,7 @@ public final class Tree {
         Page right = child(parent, cell + 1);
         if (left.bytes() + right.bytes() <= left.bytesMax()) {
             left.append(right, parent.key(cell + 1));
-            pages.changed(id, parent.child(cell), left);
+            markDirty(parent, cell, left);
             pages.delete(id, parent.child(cell + 1));
             parent.setCount(cell, left.total());
             parent.remove(cell + 1, cell + 2);

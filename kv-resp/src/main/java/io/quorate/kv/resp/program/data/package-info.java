@@ -16,8 +16,8 @@
  *   <li>Keys: {@link Entry}, {@link Type}, {@link Expiry}, {@code CachedTable}, and {@code Stamps}
  *       for {@code WATCH}. {@link Loans} keeps a popped element from returning to a deleted key.
  *   <li>Long strings: {@link StoredString}, {@code Extents}.
- *   <li>Collections: {@link Tree}, {@code Page}, {@code PageCache}, {@link TreeBuilder}. {@code
- *       PageStore} deletes the pages of deleted trees.
+ *   <li>Collections: {@link Tree}, {@code Page}, {@code Corrections}, {@code PageCache}, {@link
+ *       TreeBuilder}. {@code PageStore} deletes the pages of deleted trees.
  *   <li>Limits: {@link Budget} of a call, and {@link UnitLimits} of a command.
  *   <li>Rights and the audit log: {@code PermitCheck} checks the keys of each command against a
  *       {@link Permit}. {@link Reporter} collects what is audited.

@@ -21,7 +21,7 @@ class PageCacheTest {
         program.call(
                 context -> {
                     PageStore store = new PageStore(context);
-                    PageCache cache = new PageCache(store, budget);
+                    PageCache cache = new PageCache(store, budget, true);
                     Page page = page(10);
                     for (int i = 0; i < 5; i++) {
                         page.insert(0, Bytes.EMPTY, Bytes.utf8("v"));
@@ -45,11 +45,11 @@ class PageCacheTest {
         program.call(context -> new PageStore(context).put(1, 1, page(10).encode()));
         program.call(
                 context -> {
-                    PageCache cache = new PageCache(new PageStore(context), budget);
-                    cache.changed(1, 1, cache.get(1, 1));
+                    PageCache cache = new PageCache(new PageStore(context), budget, true);
+                    cache.changed(1, 1, cache.get(1, 1, Bytes.EMPTY));
                     cache.delete(1, 1);
                     cache.writeBack();
-                    assertThatThrownBy(() -> cache.get(1, 1))
+                    assertThatThrownBy(() -> cache.get(1, 1, Bytes.EMPTY))
                             .isInstanceOf(IllegalStateException.class);
                 });
 
@@ -61,23 +61,23 @@ class PageCacheTest {
         program.call(
                 context -> {
                     PageStore store = new PageStore(context);
-                    PageCache cache = new PageCache(store, budget);
+                    PageCache cache = new PageCache(store, budget, true);
                     for (int number = 1; number <= 10; number++) {
                         store.put(1, number, page(1_000_000).encode());
-                        cache.get(1, number);
+                        cache.get(1, number, Bytes.EMPTY);
                     }
-                    Page first = cache.get(1, 1);
-                    Page last = cache.get(1, 10);
-                    assertThat(cache.get(1, 1)).isSameAs(first);
-                    assertThat(cache.get(1, 10)).isNotSameAs(last);
+                    Page first = cache.get(1, 1, Bytes.EMPTY);
+                    Page last = cache.get(1, 10, Bytes.EMPTY);
+                    assertThat(cache.get(1, 1, Bytes.EMPTY)).isSameAs(first);
+                    assertThat(cache.get(1, 10, Bytes.EMPTY)).isNotSameAs(last);
 
                     last.remove(0, 1);
                     cache.changed(1, 10, last);
-                    assertThat(cache.get(1, 10)).isSameAs(last);
+                    assertThat(cache.get(1, 10, Bytes.EMPTY)).isSameAs(last);
 
                     cache.endChange(0);
                     assertThat(Page.decode(store.get(1, 10)).cells()).isZero();
-                    assertThat(cache.get(1, 1)).isNotSameAs(first);
+                    assertThat(cache.get(1, 1, Bytes.EMPTY)).isNotSameAs(first);
                 });
     }
 
@@ -89,7 +89,7 @@ class PageCacheTest {
         program.call(
                 context -> {
                     PageStore store = new PageStore(context);
-                    PageCache cache = new PageCache(store, budget);
+                    PageCache cache = new PageCache(store, budget, true);
                     Tree tree = new Tree(cache);
                     for (int step = 0; step < 1_200; step++) {
                         Bytes key = Bytes.utf8("key" + random.nextInt(700));
@@ -113,7 +113,7 @@ class PageCacheTest {
         Map<Bytes, Bytes> stored = new TreeMap<>();
         program.call(
                 context ->
-                        new Tree(new PageCache(new PageStore(context), budget), root.get(0))
+                        new Tree(new PageCache(new PageStore(context), budget, true), root.get(0))
                                 .forEach((key, value) -> stored.put(key, value) == null));
         assertThat(stored).isEqualTo(model);
     }

@@ -195,7 +195,7 @@ class PageStoreTest {
         program.call(
                 context -> {
                     PageStore store = new PageStore(context);
-                    PageCache pages = new PageCache(store, new CountingBudget());
+                    PageCache pages = new PageCache(store, new CountingBudget(), true);
                     Tree tree = new Tree(pages);
                     for (int i = 0; i < 400; i++) {
                         tree.insert(i, PAGE);
@@ -206,7 +206,7 @@ class PageStoreTest {
                     leaf.remove(0, 1);
                     store.put(Tree.idIn(root), 1, leaf.encode());
 
-                    Tree damaged = new Tree(new PageCache(store, new CountingBudget()), root);
+                    Tree damaged = new Tree(new PageCache(store, new CountingBudget(), true), root);
                     assertThatThrownBy(() -> damaged.at(0)).isInstanceOf(Invariant.Violation.class);
                 });
     }

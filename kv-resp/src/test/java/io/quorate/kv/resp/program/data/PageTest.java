@@ -95,6 +95,17 @@ class PageTest {
     }
 
     @Test
+    void correctionsPrecedeTheNumberAndTheCountOfAChild() {
+        Page page = Page.empty(false);
+        page.insertChild(0, Text.bytes("m"), 7, 9);
+
+        page.setCorrections(0, Corrections.with(Corrections.with(Bytes.EMPTY, 150, -2), 3, 1));
+
+        assertThat(page.encode().toHex())
+                .isEqualTo("01" + "010f6d" + "96fe0301" + "000000000007" + "0000000009");
+    }
+
+    @Test
     void searchCountsTheSmallerUnsignedKeys() {
         TreeSet<String> keys = new TreeSet<>();
         while (keys.size() < 100) {

@@ -28,7 +28,7 @@ class TreeBuilderTest {
                         .toList();
         program.call(
                 context -> {
-                    PageCache cache = new PageCache(new PageStore(context), budget);
+                    PageCache cache = new PageCache(new PageStore(context), budget, true);
                     TreeBuilder builder = new TreeBuilder(new Tree(cache));
                     keys.forEach(key -> builder.add(key, value));
                     Tree tree = builder.flush();
@@ -52,7 +52,7 @@ class TreeBuilderTest {
         Bytes value = Bytes.utf8("element");
         program.call(
                 context -> {
-                    PageCache cache = new PageCache(new PageStore(context), budget);
+                    PageCache cache = new PageCache(new PageStore(context), budget, true);
                     TreeBuilder builder = new TreeBuilder(new Tree(cache));
                     for (int i = 0; i < 5_000; i++) {
                         builder.add(Bytes.EMPTY, value);

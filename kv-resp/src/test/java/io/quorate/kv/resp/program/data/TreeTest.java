@@ -58,6 +58,7 @@ class TreeTest implements KvProgram {
     private final Random random = new Random(1);
     private Consumer<Database> body = db -> {};
     private long nowMillis = 1_000;
+    private int version = Fix.DEFERRED_COUNTS.firstVersion();
     private long steps;
     private int storedRows;
 
@@ -98,6 +99,45 @@ class TreeTest implements KvProgram {
                     tree.removeRange(0, tree.size());
                 });
         assertThat(storedRows).isZero();
+    }
+
+    /**
+     * Long keys make the tree deep. Its first half is built by a version without {@link
+     * Corrections}.
+     */
+    @ParameterizedTest
+    @CsvSource({"100, 12", "400, 3"})
+    void countsStayRightOverCallsWithFewChanges(int prefixBytes, int changesOfCall) {
+        TreeMap<Bytes, Bytes> model = new TreeMap<>();
+        Bytes prefix = Bytes.wrap(new byte[prefixBytes]);
+        version = Databases.TYPED_VERSION;
+        command(db -> change(db, model, prefix, 150_000 / prefixBytes, 10));
+        version = Fix.DEFERRED_COUNTS.firstVersion();
+
+        for (int call = 0; call < 3_000 / changesOfCall; call++) {
+            int putsOfTen = call < 900 / changesOfCall ? 8 : 1;
+            command(db -> change(db, model, prefix, changesOfCall, putsOfTen));
+            if (call % 20 == 0) {
+                command(db -> compare(db.tree(KEY, Type.HASH), model));
+            }
+        }
+    }
+
+    /** Adds, resizes and removes cells. */
+    private void change(
+            Database db, TreeMap<Bytes, Bytes> model, Bytes prefix, int changes, int putsOfTen) {
+        Tree tree = db.tree(KEY, Type.HASH);
+        for (int i = 0; i < changes; i++) {
+            Bytes key = prefix.concat(any(4));
+            Bytes known = Objects.requireNonNullElse(model.ceilingKey(key), key);
+            if (random.nextInt(10) < putsOfTen) {
+                Bytes target = random.nextInt(4) == 0 ? known : key;
+                Bytes value = any(random.nextInt(8) == 0 ? 600 : 10);
+                assertThat(tree.put(target, value)).isEqualTo(model.put(target, value));
+            } else {
+                assertThat(tree.remove(known)).isEqualTo(model.remove(known));
+            }
+        }
     }
 
     private static void compare(Tree tree, TreeMap<Bytes, Bytes> model) {
@@ -144,6 +184,21 @@ class TreeTest implements KvProgram {
                     });
         }
         command(db -> assertThat(values(db, KEY)).isEqualTo(model));
+    }
+
+    @Test
+    void moreNewCellsThanACorrectionHoldsAreCounted() {
+        for (int cells : List.of(50_000, 200)) {
+            command(
+                    db -> {
+                        Tree list = db.tree(KEY, Type.LIST);
+                        for (int i = 0; i < cells; i++) {
+                            list.insert(i, Bytes.EMPTY);
+                        }
+                    });
+        }
+
+        command(db -> assertThat(db.tree(KEY, Type.LIST).at(0).value()).isEqualTo(Bytes.EMPTY));
     }
 
     @Test
@@ -287,7 +342,7 @@ class TreeTest implements KvProgram {
                         context,
                         new UnitBudget(context.work()),
                         random,
-                        Databases.TYPED_VERSION,
+                        version,
                         new CommandTable<>(List.of(command)));
         assertThat(databases.execute(0, new Request(List.of(Bytes.utf8("test"))), false).bytes())
                 .isEqualTo(Bytes.EMPTY);
