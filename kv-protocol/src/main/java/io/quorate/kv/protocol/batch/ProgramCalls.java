@@ -222,7 +222,8 @@ public final class ProgramCalls {
                 WriteRequest.newBuilder()
                         .setEndSession(EndSession.newBuilder().setSession(session))
                         .build();
-        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request)).toCompletableFuture();
+        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request))
+                .toCompletableFuture();
     }
 
     private CompletionStage<ByteString> write(WriteAttempts write) {
