@@ -94,6 +94,7 @@ public final class ReplicaPages implements NodeService {
 
     /** New pages, whose metrics are followed by further ones. */
     public Pages withMetrics(Function<Request, String> further) {
+        Metrics own = metrics();
         Pages created = new Pages(view, gate.guard());
         created.add(
                 "/metrics",
@@ -102,7 +103,7 @@ public final class ReplicaPages implements NodeService {
                         new Reply(
                                 200,
                                 "text/plain; version=0.0.4; charset=utf-8",
-                                Bytes.utf8(metrics().scrape() + further.apply(request))));
+                                Bytes.utf8(own.scrape() + further.apply(request))));
         created.add("/top", Role.MONITOR, top::answer);
         created.add("/login", Role.MONITOR, top::logIn);
         return created;
