@@ -58,7 +58,7 @@ public final class ProgramCalls {
     private final Deque<Session> idle = new ArrayDeque<>();
 
     /** The sessions whose last write may still take effect, with the calls that end them. */
-    private final Map<Long, CompletableFuture<?>> unfenced = new TreeMap<>();
+    private final Map<Long, CompletionStage<Void>> unfenced = new TreeMap<>();
 
     private final RateWindow window = new RateWindow(Duration.ofSeconds(2));
 
@@ -206,24 +206,26 @@ public final class ProgramCalls {
                         });
     }
 
-    /** Ends the sessions of the writes that were given up, which rejects any late copy. */
+    /** Completes once the sessions of the writes that were given up have ended. */
     private CompletionStage<Void> fence() {
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
-        unfenced.replaceAll((id, end) -> end.isCompletedExceptionally() ? end(id) : end);
-        unfenced.values().removeIf(end -> end.isDone() && !end.isCompletedExceptionally());
-        for (CompletableFuture<?> end : unfenced.values()) {
-            all = all.runAfterBoth(end, () -> {});
+        for (Map.Entry<Long, CompletionStage<Void>> end : new TreeMap<>(unfenced).entrySet()) {
+            // That call began earlier than this write, and may time out soon.
+            CompletionStage<Void> ended =
+                    end.getValue().exceptionallyCompose(failure -> end(end.getKey()));
+            all = all.runAfterBoth(ended, () -> {});
         }
         return all;
     }
 
-    private CompletableFuture<?> end(long session) {
+    /** Ends a session, which rejects any late copy of its writes. */
+    private CompletionStage<Void> end(long session) {
         WriteRequest request =
                 WriteRequest.newBuilder()
                         .setEndSession(EndSession.newBuilder().setSession(session))
                         .build();
         return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request))
-                .toCompletableFuture();
+                .thenRun(() -> unfenced.remove(session));
     }
 
     private CompletionStage<ByteString> write(WriteAttempts write) {

@@ -165,6 +165,25 @@ class ProgramCallsTest {
     }
 
     @Test
+    void writeOutlastsTheTimeoutOfAnEndThatBeganEarlier() {
+        sendInSession();
+        service.fail(1, true);
+        batch.abandoned.addAll(List.of("a", "b"));
+        service.timer.run();
+        Runnable timeoutOfTheEnd = service.timer;
+        service.nanos = TimeUnit.SECONDS.toNanos(10);
+
+        calls.write(new Batch());
+        service.answer(3, 8);
+        timeoutOfTheEnd.run();
+
+        assertThat(service.requests).hasSize(5);
+        assertThat(service.requests.get(4).getEndSession().getSession()).isEqualTo(7);
+        service.answer(4, 9);
+        assertThat(service.sessionOf(5)).isEqualTo(numbered(8, 1));
+    }
+
+    @Test
     void writeWaitsUntilNoneThatWasGivenUpCanRun() {
         sendInSession();
         calls.write(new Batch());
