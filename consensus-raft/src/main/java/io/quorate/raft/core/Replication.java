@@ -310,7 +310,9 @@ final class Replication {
                         entries,
                         progress.session(),
                         sequence);
-        previous = append.equals(previous) ? previous : append;
+        if (previous == null || !previous.equals(append)) {
+            previous = append;
+        }
         previous.sendTo(to, effects);
         if (!entries.isEmpty()) {
             long bytes = 0;
