@@ -967,6 +967,7 @@
                     <dependency>com.google.protobuf:protobuf-java</dependency>
                     <dependency>io.quorate:kv-protocol</dependency>
                     <dependency>io.quorate:consensus-runtime</dependency>
+                    <dependency>org.slf4j:slf4j-api</dependency>
                     <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
                     <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
                     <dependency>org.junit.platform:junit-platform-commons</dependency>

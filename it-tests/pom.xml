@@ -93,6 +93,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>kv-resp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- It must be built before SpringIT builds the bank on it. -->
       <groupId>io.quorate</groupId>
       <artifactId>quorate-spring-boot-starter</artifactId>
