@@ -161,6 +161,8 @@ class UpCommandTest {
 
         Cli killed = done("down", "--node", "leader", "--kill");
         assertThat(killed.lines()).hasSize(2).last().asString().endsWith("killed");
+        // It counts as not reached until the others have seen its connections close.
+        TestNodes.await(() -> run("status").out().contains("start what is down"));
         assertThat(run("status").lines())
                 .last()
                 .asString()

@@ -209,7 +209,8 @@ class ProgramCallsTest {
         service.fail(1, true);
         service.timer.run();
 
-        assertThat(service.requests).hasSize(2);
+        assertThat(service.requests).filteredOn(WriteRequest::hasProgramCall).hasSize(1);
+        assertThat(service.requests.get(2).getEndSession().getSession()).isEqualTo(7);
         assertThat(
                         write.handle(
                                 (reply, failure) ->
