@@ -58,10 +58,9 @@ class HistoryReleaseTest {
         leaveManyOutdated();
 
         new HistoryRelease(store, database, () -> true, scheduler).start();
-        TestNodes.await(() -> store.outdated() == 0);
+        // The store publishes the two numbers one after the other.
+        TestNodes.await(() -> store.outdated() == 0 && store.stats().historyVersions() < 20);
 
-        assertThat(store.outdated()).isZero();
-        assertThat(store.stats().historyVersions()).isLessThan(20);
         assertThat(store.stats().historyBytes()).isLessThanOrEqualTo(1 << 20);
     }
 
