@@ -22,6 +22,7 @@ final class PageCensus implements KvProgram {
 
     private static final int TRAILER_BYTES = 2 * Long.BYTES;
     private static final int PAGE_NUMBER_BYTES = 6;
+    private static final int COUNT_BYTES = 5;
 
     @Override
     public String name() {
@@ -73,9 +74,9 @@ final class PageCensus implements KvProgram {
         while (isInner && in.hasRemaining()) {
             int keyBytes = varint(in);
             int valueBytes = varint(in);
-            int value = in.position() + keyBytes;
-            long number = in.getLong(value) >>> (Byte.SIZE * (Long.BYTES - PAGE_NUMBER_BYTES));
-            in.position(value + valueBytes);
+            in.position(in.position() + keyBytes + valueBytes);
+            int numberAt = in.position() - COUNT_BYTES - PAGE_NUMBER_BYTES;
+            long number = in.getLong(numberAt) >>> (Byte.SIZE * (Long.BYTES - PAGE_NUMBER_BYTES));
             Bytes key =
                     Bytes.wrap(
                             ByteBuffer.allocate(1 + 2 * Long.BYTES)
