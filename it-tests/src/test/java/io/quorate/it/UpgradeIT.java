@@ -108,7 +108,8 @@ class UpgradeIT {
             try {
                 cluster.awaitOutput(early, "runs Quorate 0.3.0 or older");
                 cluster.awaitOutput(early, "stop all nodes and upgrade them together");
-                cluster.writeAt(1);
+                // Not a Redis or etcd write: 0.3.0 may take the new node for one without programs.
+                cluster.done(old, "kv", "put", "key1", "key1", "--timeout=60");
             } finally {
                 early.destroy();
                 early.waitFor();
