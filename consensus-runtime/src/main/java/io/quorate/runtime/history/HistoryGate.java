@@ -74,7 +74,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     private final Passes passes = new Passes();
     private final HistoryHandshake handshake;
     private final Problems problems;
-    private final Connections connections;
+    private final ConnectedNodes connections;
 
     /** The last hello of each sender since the last poll. */
     private final ConcurrentSkipListMap<NodeId, Hello> hellos = new ConcurrentSkipListMap<>();
@@ -108,7 +108,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         this.bootstrap = new Bootstrap(store, list.listed(), settings, setup.rule());
         this.handshake = new HistoryHandshake(cluster, store, list, bootstrap, passes, transport);
         this.problems = new Problems(self, setup.onProblem());
-        this.connections = new Connections(self, list, transport);
+        this.connections = new ConnectedNodes(self, list, transport);
         this.membership = list::initial;
     }
 

@@ -19,8 +19,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a {@link Catalog} in memory: the groups of a node, and the {@linkplain Lineage
- * lineages} of those that were removed. Any thread may look up a group; changes must not overlap.
+ * The contents of a {@link GroupCatalog} in memory: the groups of a node, and the {@linkplain
+ * Lineage lineages} of those that were removed. Any thread may look up a group; changes must not
+ * overlap.
  */
 final class CatalogContents {
     private static final int REPLICA = 1;

@@ -51,7 +51,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     private final SharedParts node;
     private final ReplicaRuntime.Gate gate;
-    private final GroupSettings settings;
+    private final GroupEngineSettings settings;
     private final PendingRestores restores;
     private final NodeLoop loop;
     private final SharedRepair repair;
@@ -80,14 +80,14 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         plan,
                         environment,
                         storage,
-                        new Catalog(storage, this::fail),
+                        new GroupCatalog(storage, this::fail),
                         transport,
                         new PeerNodes(plan.self().id(), plan.nodes(), transport, control::nanoTime),
                         new NodeBudget(plan.nodeLimits().requestBytesMax()),
                         new GroupChanges(),
                         control,
                         SharedParts.backupsOf(plan));
-        this.settings = new GroupSettings(environment.engines(), plan.engineSettings());
+        this.settings = new GroupEngineSettings(environment.engines(), plan.engineSettings());
         this.restores = new PendingRestores(node);
         this.loop =
                 new NodeLoop(

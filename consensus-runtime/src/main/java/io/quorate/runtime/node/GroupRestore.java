@@ -41,7 +41,8 @@ final class GroupRestore {
     }
 
     /** Does nothing unless there is a {@link StagedBackup}. Call it before the group is opened. */
-    static void adopt(int group, StateMachine state, GroupSettings settings, SharedParts node) {
+    static void adopt(
+            int group, StateMachine state, GroupEngineSettings settings, SharedParts node) {
         StagedBackup staged = new StagedBackup(node.plan().folder(), group);
         if (!staged.exists()) {
             return;
@@ -69,7 +70,7 @@ final class GroupRestore {
             int group,
             long position,
             JoinPoint.State state,
-            GroupSettings settings,
+            GroupEngineSettings settings,
             SharedParts node) {
         Founding founding = node.catalog().get(group).founding();
         Beginning beginning =

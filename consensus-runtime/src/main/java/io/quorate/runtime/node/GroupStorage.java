@@ -12,14 +12,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The shared storage as one group sees it. Its metadata records are in the {@link Catalog}. */
+/**
+ * The shared storage as one group sees it. Its metadata records are in the {@link GroupCatalog}.
+ */
 final class GroupStorage implements HostedStorage {
     private final int group;
     private final SharedStorage storage;
-    private final Catalog catalog;
+    private final GroupCatalog catalog;
     private volatile boolean isClosed;
 
-    GroupStorage(int group, SharedStorage storage, Catalog catalog) {
+    GroupStorage(int group, SharedStorage storage, GroupCatalog catalog) {
         this.group = group;
         this.storage = storage;
         this.catalog = catalog;

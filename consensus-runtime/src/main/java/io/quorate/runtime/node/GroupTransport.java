@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's transport as one group sees it. Its envelopes travel as {@link Frame}s, and its
+ * The node's transport as one group sees it. Its envelopes travel as {@link GroupFrame}s, and its
  * members are added to those of the other groups.
  */
 final class GroupTransport implements Transport {
@@ -39,7 +39,7 @@ final class GroupTransport implements Transport {
     private final int group;
     private final Transport shared;
     private final PeerNodes peers;
-    private final Admission admission;
+    private final PeerAdmission admission;
     private final Owner owner;
     private final LongSupplier applied;
     private volatile @Nullable EnvelopeListener engine;
@@ -51,7 +51,8 @@ final class GroupTransport implements Transport {
 
     private volatile boolean isClosed;
 
-    GroupTransport(int group, Transport shared, PeerNodes peers, Admission admission, Owner owner) {
+    GroupTransport(
+            int group, Transport shared, PeerNodes peers, PeerAdmission admission, Owner owner) {
         this.group = group;
         this.shared = shared;
         this.peers = peers;
@@ -61,7 +62,7 @@ final class GroupTransport implements Transport {
     }
 
     /** Delivers a frame of this group, on a thread of the transport. */
-    void deliver(Channel channel, Envelope outer, Frame frame) {
+    void deliver(Channel channel, Envelope outer, GroupFrame frame) {
         Invariant.check(
                 frame.group() == group,
                 "group %d gets a message of group %d",
@@ -124,7 +125,7 @@ final class GroupTransport implements Transport {
         };
     }
 
-    private boolean admits(NodeId from, Frame frame) {
+    private boolean admits(NodeId from, GroupFrame frame) {
         try {
             return admission.admits(from, frame, applied);
         } catch (ConsensusException removedOrLogFailed) {
@@ -140,8 +141,9 @@ final class GroupTransport implements Transport {
         if (isClosed || !admission.maySendTo(inner.to())) {
             return false;
         }
-        Frame frame =
-                new Frame(group, admission.lineage(), owner.status().decided(), inner.payload());
+        GroupFrame frame =
+                new GroupFrame(
+                        group, admission.lineage(), owner.status().decided(), inner.payload());
         return shared.send(
                 channel,
                 new Envelope(
@@ -204,12 +206,12 @@ final class GroupTransport implements Transport {
 
     @Override
     public int payloadBytesMax() {
-        return shared.payloadBytesMax() - Frame.HEADER_BYTES;
+        return shared.payloadBytesMax() - GroupFrame.HEADER_BYTES;
     }
 
     @Override
     public int carriedBytesMax() {
-        return shared.carriedBytesMax() - Frame.HEADER_BYTES;
+        return shared.carriedBytesMax() - GroupFrame.HEADER_BYTES;
     }
 
     @Override

@@ -41,8 +41,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
 
     private final int number;
     private final Founding founding;
-    private final Catalog catalog;
-    private final Admission admission;
+    private final GroupCatalog catalog;
+    private final PeerAdmission admission;
     private final SharedHost host;
     private final GroupStorage storage;
     private final GroupTransport transport;
@@ -67,7 +67,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
     HostedGroup(
             StoredReplica stored,
             State state,
-            GroupSettings settings,
+            GroupEngineSettings settings,
             SharedParts node,
             ReplicaRuntime.Gate gate,
             Consumer<HostedGroup> onClosed) {
@@ -75,7 +75,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         this.founding = stored.founding();
         this.catalog = node.catalog();
 
-        this.admission = new Admission(stored, catalog, node.peers());
+        this.admission = new PeerAdmission(stored, catalog, node.peers());
         this.host = new SharedHost(number, node, admission);
         this.storage = new GroupStorage(number, node.storage(), catalog);
         this.transport =
@@ -147,7 +147,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         return founding;
     }
 
-    Admission admission() {
+    PeerAdmission admission() {
         return admission;
     }
 

@@ -201,7 +201,7 @@ final class MemberChanges {
         Founding founding =
                 new Founding(
                         group.founding().engine(),
-                        GroupSettings.forPeer(group.founding().settings()),
+                        GroupEngineSettings.forPeer(group.founding().settings()),
                         members.members());
         return confirm(
                 group,

@@ -165,7 +165,7 @@ final class NodeLoop {
 
     /** Passes a frame to its group, on a thread of the transport. */
     private void route(Channel channel, Envelope envelope) {
-        Frame frame = Frame.decode(envelope.payload());
+        GroupFrame frame = GroupFrame.decode(envelope.payload());
         HostedGroup group = frame == null ? null : groups.get(frame.group());
         if (frame != null && group != null) {
             group.transport().deliver(channel, envelope, frame);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class SharedHost implements GroupHost {
     private final int group;
     private final SharedParts node;
-    private final Admission admission;
+    private final PeerAdmission admission;
     private final AtomicReference<@Nullable Runnable> parked = new AtomicReference<>();
 
     /** The replica of the newest generation. */
@@ -33,7 +33,7 @@ final class SharedHost implements GroupHost {
 
     private volatile @Nullable Release release;
 
-    SharedHost(int group, SharedParts node, Admission admission) {
+    SharedHost(int group, SharedParts node, PeerAdmission admission) {
         this.group = group;
         this.node = node;
         this.admission = admission;

@@ -23,7 +23,7 @@ record SharedParts(
         ReplicaRuntime.NodePlan plan,
         NodeEnvironment environment,
         SharedStorage storage,
-        Catalog catalog,
+        GroupCatalog catalog,
         Transport transport,
         PeerNodes peers,
         NodeBudget budget,

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A node's entry for one group in its {@link Catalog}.
+ * A node's entry for one group in its {@link GroupCatalog}.
  *
  * @param hasMet whether the replica has received a message. Until then it may adopt a peer's later
  *     {@link Lineage#life}

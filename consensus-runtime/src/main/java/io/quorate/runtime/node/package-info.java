@@ -9,13 +9,13 @@
  *   <li>One group: {@code HostedGroup}, with its views of the node, {@code GroupStorage}, {@code
  *       GroupTransport} and {@code SharedHost}. It begins by a {@code GroupFounding} or a {@code
  *       GroupRestore}.
- *   <li>What the node stores about its groups: {@code Catalog}, {@code StoredReplica}, {@code
+ *   <li>What the node stores about its groups: {@code GroupCatalog}, {@code StoredReplica}, {@code
  *       Lineage}. {@link SharedRepair} repairs the storage, and {@link StoppedNode} reads it for
  *       tools.
  *   <li>Work for all groups, in the {@code NodeLoop}: {@code WakeScheduler} wakes sleeping groups,
  *       {@code LeaderBalancer} spreads the leaders, and {@code LogBudget} bounds the log.
- *   <li>Between nodes: {@code Frame}, {@code NodeMessage}, {@code PeerNodes}, {@code Admission},
- *       {@code PendingRestores}.
+ *   <li>Between nodes: {@code GroupFrame}, {@code NodeMessage}, {@code PeerNodes}, {@code
+ *       PeerAdmission}, {@code PendingRestores}.
  *   <li>Joining, and changing members: {@code MemberRequests}, and at the leader {@code
  *       MemberChanges}.
  * </ul>

@@ -53,14 +53,14 @@ class NodeCodecsTest {
     }
 
     @Property(seed = "3", tries = 200)
-    void framesSurviveEncoding(@ForAll("frames") Frame frame) {
-        assertThat(Frame.decode(frame.encode())).isEqualTo(frame);
+    void framesSurviveEncoding(@ForAll("frames") GroupFrame frame) {
+        assertThat(GroupFrame.decode(frame.encode())).isEqualTo(frame);
     }
 
     @Property(seed = "4", tries = 20)
-    void aFrameWithoutItsWholeHeaderIsRefused(@ForAll("frames") Frame frame) {
-        for (int size = 0; size < Frame.HEADER_BYTES; size++) {
-            assertThat(Frame.decode(frame.encode().slice(0, size))).isNull();
+    void aFrameWithoutItsWholeHeaderIsRefused(@ForAll("frames") GroupFrame frame) {
+        for (int size = 0; size < GroupFrame.HEADER_BYTES; size++) {
+            assertThat(GroupFrame.decode(frame.encode().slice(0, size))).isNull();
         }
     }
 
@@ -116,8 +116,8 @@ class NodeCodecsTest {
     }
 
     @Provide
-    Arbitrary<Frame> frames() {
-        return Combinators.combine(groups(), lineages(), longs(), bytes()).as(Frame::new);
+    Arbitrary<GroupFrame> frames() {
+        return Combinators.combine(groups(), lineages(), longs(), bytes()).as(GroupFrame::new);
     }
 
     @Provide

@@ -54,7 +54,7 @@ class GroupSimulationTest {
         return Stream.of(
                 new PlantedMistake(
                         "a group takes the messages of an earlier life",
-                        "node/Admission",
+                        "node/PeerAdmission",
                         "if (!frame.lineage().equals(lineage))",
                         "if (frame.lineage().founders() != lineage.founders())"),
                 new PlantedMistake(
@@ -65,7 +65,7 @@ class GroupSimulationTest {
                         .soakOnly(),
                 new PlantedMistake(
                                 "a removal is not stored",
-                                "node/Catalog",
+                                "node/GroupCatalog",
                                 "append(CatalogContents.remove(group, removed.lineage()));",
                                 "contents.apply(CatalogContents.remove(group, removed.lineage()));")
                         .soakOnly(),

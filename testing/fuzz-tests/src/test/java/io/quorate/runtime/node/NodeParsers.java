@@ -38,9 +38,9 @@ public final class NodeParsers {
 
     public static Parser frames() {
         return Parser.ofCodec(
-                payload -> Parser.required(Optional.ofNullable(Frame.decode(payload))),
-                Frame::encode,
-                List.of(new Frame(1, LINEAGE, 9, VALUE)));
+                payload -> Parser.required(Optional.ofNullable(GroupFrame.decode(payload))),
+                GroupFrame::encode,
+                List.of(new GroupFrame(1, LINEAGE, 9, VALUE)));
     }
 
     public static Parser catalogs() {

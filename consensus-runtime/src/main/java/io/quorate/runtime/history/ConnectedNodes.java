@@ -11,7 +11,7 @@ import java.util.List;
  * The nodes that the transport connects to: the peers that the node's engines want, and the guests
  * that the {@link HistoryHandshake} answers. Thread-safe.
  */
-final class Connections {
+final class ConnectedNodes {
 
     private final NodeId self;
     private final MemberList list;
@@ -26,7 +26,7 @@ final class Connections {
     private boolean isChanged = true;
     private volatile List<NodeId> peers;
 
-    Connections(NodeId self, MemberList list, Transport transport) {
+    ConnectedNodes(NodeId self, MemberList list, Transport transport) {
         this.self = self;
         this.list = list;
         this.transport = transport;

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * The settings with which a node runs the engine of a group. In order of precedence: the group's
  * settings, the node's, the reduced sizes in {@link #SMALLER}, and the engine's defaults.
  */
-final class GroupSettings {
+final class GroupEngineSettings {
 
     /**
      * Smaller defaults for caches and buffers, since each awake group has its own. A default
@@ -52,7 +52,7 @@ final class GroupSettings {
 
     private volatile boolean hasPriority;
 
-    GroupSettings(List<EngineProvider> providers, Map<String, Map<String, String>> given) {
+    GroupEngineSettings(List<EngineProvider> providers, Map<String, Map<String, String>> given) {
         for (EngineProvider provider : providers) {
             Map<String, String> values = new HashMap<>(SMALLER);
             values.keySet().retainAll(provider.settings().stream().map(Setting::key).toList());

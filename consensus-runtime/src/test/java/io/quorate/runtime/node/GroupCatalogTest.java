@@ -27,15 +27,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The list of groups on a disk that loses power. */
-class CatalogTest {
+class GroupCatalogTest {
     private static final Founding FOUNDING =
             new Founding("toy", Map.of("size", "1"), Member.voters("a:1"));
 
     private TestDisk disk = new TestDisk();
     private final ArrayDeque<Runnable> lane = new ArrayDeque<>();
-    private Catalog catalog = open();
+    private GroupCatalog catalog = open();
 
-    private Catalog open() {
+    private GroupCatalog open() {
         StorageContext context =
                 new StorageContext(
                         new ClusterId("test"),
@@ -51,7 +51,7 @@ class CatalogTest {
                         new UUID(1, 1),
                         SharedStorage.formats(engine -> Optional.empty()),
                         repaired -> {});
-        return new Catalog(
+        return new GroupCatalog(
                 new SharedStorage(files),
                 error -> {
                     throw error.asException();

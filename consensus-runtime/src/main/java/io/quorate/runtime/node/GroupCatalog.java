@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * <p>Invariant: a change is durable before any record that a group appends later. So a caller must
  * {@link #awaitDurable wait} for a change only if something other than such a record depends on it.
  */
-final class Catalog {
+final class GroupCatalog {
 
     /**
      * The log is rewritten once it has more records than twice the number of entries, plus this
@@ -46,7 +46,7 @@ final class Catalog {
     private final Set<Integer> dropped = new ConcurrentSkipListSet<>();
 
     /** Reads the catalog, and frees the logs that a crash has left without an entry. */
-    Catalog(SharedStorage storage, Consumer<ConsensusError> onFailure) {
+    GroupCatalog(SharedStorage storage, Consumer<ConsensusError> onFailure) {
         this.storage = storage;
         this.log =
                 storage.storage()

@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
  *       decided position is below its join position: they may still mistake it for the removed one.
  * </ul>
  */
-final class Admission {
-    private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+final class PeerAdmission {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerAdmission.class);
 
     private final int group;
-    private final Catalog catalog;
+    private final GroupCatalog catalog;
     private final PeerNodes peers;
     private final Founding founding;
     private final boolean isRestored;
@@ -48,7 +48,7 @@ final class Admission {
     private volatile boolean hasWarned;
     private volatile boolean isClosed;
 
-    Admission(StoredReplica replica, Catalog catalog, PeerNodes peers) {
+    PeerAdmission(StoredReplica replica, GroupCatalog catalog, PeerNodes peers) {
         this.group = replica.group();
         this.catalog = catalog;
         this.peers = peers;
@@ -127,7 +127,7 @@ final class Admission {
      *
      * @param applied returns the replica's applied position
      */
-    boolean admits(NodeId from, Frame frame, LongSupplier applied) {
+    boolean admits(NodeId from, GroupFrame frame, LongSupplier applied) {
         if (!hasMet && !meet(frame.lineage())) {
             return refuse(from, frame.lineage());
         }

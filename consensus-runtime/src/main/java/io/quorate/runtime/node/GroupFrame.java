@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param decided the position up to which the sender knows the group's decisions
  */
-record Frame(int group, Lineage lineage, long decided, Bytes message) {
+record GroupFrame(int group, Lineage lineage, long decided, Bytes message) {
     static final int HEADER_BYTES = Short.BYTES + Long.BYTES + Integer.BYTES + Long.BYTES;
 
     Bytes encode() {
@@ -25,12 +25,12 @@ record Frame(int group, Lineage lineage, long decided, Bytes message) {
     }
 
     /** Returns null if the payload is too short. */
-    static @Nullable Frame decode(Bytes payload) {
+    static @Nullable GroupFrame decode(Bytes payload) {
         if (payload.size() < HEADER_BYTES) {
             return null;
         }
         ByteBuffer in = payload.asByteBuffer();
-        return new Frame(
+        return new GroupFrame(
                 Short.toUnsignedInt(in.getShort()),
                 new Lineage(in.getLong(), in.getInt()),
                 in.getLong(),
