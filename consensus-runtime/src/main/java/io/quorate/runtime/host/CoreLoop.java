@@ -60,7 +60,7 @@ final class CoreLoop<M> implements Loop<M> {
     private final Lanes lanes;
     private final ProtocolCore<M> core;
     private final Counters counters;
-    private final Mailbox<Work> mailbox;
+    private final Mailbox<LoopWork> mailbox;
 
     private final EffectBatch<M> effects = new EffectBatch<>();
     private final Ticks ticks;
@@ -204,7 +204,7 @@ final class CoreLoop<M> implements Loop<M> {
 
     /** Fails all open requests. Call it after the lanes are closed. */
     void close() {
-        List<Work> left = mailbox.close();
+        List<LoopWork> left = mailbox.close();
         if (board.isRunning()) {
             board.publish(EngineEvent.Kind.CLOSED, pipeline.decided(), "closed");
         }
@@ -279,7 +279,7 @@ final class CoreLoop<M> implements Loop<M> {
      * @param taken runs when the message is dequeued, to free its share of the receive limit
      */
     void received(NodeId from, M message, int bytes, Runnable taken) {
-        Work.Notice work =
+        LoopWork.Notice work =
                 () -> {
                     taken.run();
                     counters.add(Count.MESSAGES_RECEIVED);
@@ -300,7 +300,7 @@ final class CoreLoop<M> implements Loop<M> {
      * @param taken runs when the message is dequeued, to free its share of the receive limit
      */
     void received(Envelope envelope, @Nullable UUID presented, Runnable taken) {
-        Work.Notice work =
+        LoopWork.Notice work =
                 () -> {
                     taken.run();
                     counters.add(Count.MESSAGES_RECEIVED);
@@ -316,7 +316,7 @@ final class CoreLoop<M> implements Loop<M> {
      * runs the event loop itself only if it has no more records to sync.
      */
     void logDurable(long lsn) {
-        Work.Notice work = () -> synced(lsn);
+        LoopWork.Notice work = () -> synced(lsn);
         if (log.endsAt(lsn)) {
             putAndWork(work);
         } else {
@@ -331,18 +331,18 @@ final class CoreLoop<M> implements Loop<M> {
 
     @Override
     public void onLoop(Runnable action) {
-        Work.Notice work = action::run;
+        LoopWork.Notice work = action::run;
         put(work);
     }
 
     /** Queues work for the loop lane, or refuses it if the replica is closed. */
-    private void put(Work work) {
+    private void put(LoopWork work) {
         if (!mailbox.put(work)) {
             refuse(work);
         }
     }
 
-    private void put(Work work, int commands, long bytes) {
+    private void put(LoopWork work, int commands, long bytes) {
         if (!(bytes <= SMALL_BYTES ? mailbox.put(work, commands) : mailbox.putLong(work))) {
             refuse(work);
         }
@@ -352,19 +352,19 @@ final class CoreLoop<M> implements Loop<M> {
      * Like {@link #put}, but runs the batch on the calling thread if the loop is idle. Only for
      * short work.
      */
-    private void putAndWork(Work.Notice work) {
+    private void putAndWork(LoopWork.Notice work) {
         if (!mailbox.putAndWork(work)) {
             refuse(work);
         }
     }
 
-    private void refuse(Work work) {
+    private void refuse(LoopWork work) {
         work.refuse(board.whyStopped());
     }
 
     // ---- one batch ----
 
-    private void work(List<Work> batch) {
+    private void work(List<LoopWork> batch) {
         begun = 0;
         Attempt.run(
                 () -> runBatch(batch),
@@ -374,10 +374,10 @@ final class CoreLoop<M> implements Loop<M> {
                 });
     }
 
-    private void runBatch(List<Work> batch) {
+    private void runBatch(List<LoopWork> batch) {
         effects.reset(log.lastLsn(), pipeline.decided());
         deliverTicks();
-        for (Work work : batch) {
+        for (LoopWork work : batch) {
             begun++;
             if (board.isRunning()) {
                 if (work.isRequest()) {

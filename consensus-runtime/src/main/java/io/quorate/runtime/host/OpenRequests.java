@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the requests of this node's clients and operators, from when they reach the core until
- * they have an outcome. Used on the loop lane; only the methods that create {@link Work} may be
+ * they have an outcome. Used on the loop lane; only the methods that create {@link LoopWork} may be
  * called on any thread.
  *
  * @param <M> the core's messages
@@ -59,8 +59,8 @@ final class OpenRequests<M> implements RequestEffect.Handler {
 
     // ---- requests of callers ----
 
-    Work propose(Bytes command, PendingProposal proposal) {
-        return new Work() {
+    LoopWork propose(Bytes command, PendingProposal proposal) {
+        return new LoopWork() {
             @Override
             public void run() {
                 long id = nextId();
@@ -76,8 +76,8 @@ final class OpenRequests<M> implements RequestEffect.Handler {
         };
     }
 
-    Work propose(ProposalBatch batch) {
-        return new Work() {
+    LoopWork propose(ProposalBatch batch) {
+        return new LoopWork() {
             @Override
             public void run() {
                 long id = lastId;
@@ -102,8 +102,9 @@ final class OpenRequests<M> implements RequestEffect.Handler {
     /**
      * @param mode supplies the read mode; called only when the read is passed to the core
      */
-    Work read(Supplier<ReadMode> mode, long deadlineNanos, CompletableFuture<ReadResult> outcome) {
-        return new Work() {
+    LoopWork read(
+            Supplier<ReadMode> mode, long deadlineNanos, CompletableFuture<ReadResult> outcome) {
+        return new LoopWork() {
             @Override
             public void run() {
                 counters.add(Count.READS);
@@ -133,12 +134,12 @@ final class OpenRequests<M> implements RequestEffect.Handler {
     /**
      * @param inEffect supplies the membership to return when the change is complete
      */
-    Work changeMembership(
+    LoopWork changeMembership(
             MembershipChange change,
             long deadlineNanos,
             CompletableFuture<Membership> outcome,
             Supplier<Membership> inEffect) {
-        return new Work() {
+        return new LoopWork() {
             @Override
             public void run() {
                 long id = nextId();
@@ -153,8 +154,9 @@ final class OpenRequests<M> implements RequestEffect.Handler {
         };
     }
 
-    Work transferLeadership(NodeId target, long deadlineNanos, CompletableFuture<Void> outcome) {
-        return new Work() {
+    LoopWork transferLeadership(
+            NodeId target, long deadlineNanos, CompletableFuture<Void> outcome) {
+        return new LoopWork() {
             @Override
             public void run() {
                 long id = nextId();

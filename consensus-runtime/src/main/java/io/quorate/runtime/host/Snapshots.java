@@ -140,8 +140,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     // ---- requests, ticks and effects ----
 
     /** Takes a snapshot for a caller, and completes {@code outcome} with its position. */
-    Work take(CompletableFuture<Long> outcome) {
-        return new Work() {
+    LoopWork take(CompletableFuture<Long> outcome) {
+        return new LoopWork() {
             @Override
             public void run() {
                 begin(outcome);

@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusError;
 /**
  * An item in the loop lane's mailbox. Exactly one of {@link #run} and {@link #refuse} is called.
  */
-interface Work {
+interface LoopWork {
 
     /** Performs the work, on the loop lane. */
     void run();
@@ -26,7 +26,7 @@ interface Work {
 
     /** Work that no caller waits for, so it can be dropped silently. */
     @FunctionalInterface
-    interface Notice extends Work {
+    interface Notice extends LoopWork {
         @Override
         default void refuse(ConsensusError why) {}
 
