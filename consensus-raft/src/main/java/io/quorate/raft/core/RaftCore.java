@@ -32,7 +32,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     private final RaftLog log;
     private final Journal journal;
     private final Decisions decisions;
-    private final Snapshots snapshots;
+    private final SnapshotTracker snapshots;
     private final Recovery recovery;
     private long commitBefore;
     private long appliedAtStart;

@@ -44,7 +44,7 @@ final class RaftNode {
     private final RaftLog log;
     private final Decisions decisions;
     private final Configurations configurations;
-    private final Snapshots snapshots;
+    private final SnapshotTracker snapshots;
     private final LeasePromise leasePromise;
     private final ElectionTimeout electionTimeout;
     private final Eligibility eligibility;
@@ -65,7 +65,7 @@ final class RaftNode {
         this.configurations = new Configurations(initial);
         this.decisions =
                 new Decisions(log, loads, configurations, config.flow().applyAheadBytesMax());
-        this.snapshots = new Snapshots(config, log, loads, configurations, terms, decisions);
+        this.snapshots = new SnapshotTracker(config, log, loads, configurations, terms, decisions);
         this.leasePromise =
                 new LeasePromise(
                         tick,
@@ -110,7 +110,7 @@ final class RaftNode {
         return configurations;
     }
 
-    Snapshots snapshots() {
+    SnapshotTracker snapshots() {
         return snapshots;
     }
 

@@ -404,7 +404,7 @@ final class Replication {
         if (progress.state() == State.SNAPSHOT || !isInContact(progress)) {
             return;
         }
-        Snapshots snapshots = node.snapshots();
+        SnapshotTracker snapshots = node.snapshots();
         check(snapshots.index() >= log.baseIndex(), "no snapshot for entries that were compacted");
         progress.sendingSnapshot();
         snapshots.onOffered(to);

@@ -16,7 +16,7 @@
  *       Progress} is the state of one. {@code Follower} resolves conflicts and truncates. {@code
  *       Decisions} hands committed entries on.
  *   <li>The log: {@code RaftLog} holds it in memory, {@code Journal} writes it as {@code Records},
- *       and {@code Recovery} reads these at a restart. {@code Snapshots} compacts it.
+ *       and {@code Recovery} reads these at a restart. {@code SnapshotTracker} compacts it.
  *   <li>Reads: {@code Leader} serves them by a read index ({@code ReadQueue}) or by a lease ({@code
  *       LeasedReads}).
  *   <li>Members: {@code MembershipChanger} changes them and promotes learners; {@code

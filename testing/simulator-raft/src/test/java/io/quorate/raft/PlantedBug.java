@@ -49,7 +49,7 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
             bug("the first hard state wins, not the last", "Recovery")
                     .was("hardState = state;")
                     .is("if (hardState.bootCount() == 0) { hardState = state; }"),
-            bug("the hard state is not carried over a compaction", "Snapshots")
+            bug("the hard state is not carried over a compaction", "SnapshotTracker")
                     .was("terms.save(effects);")
                     .is(""),
             bug("a vote is given whatever the candidate's log", "Voting")
@@ -107,10 +107,10 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
             bug("a new beginning of the log is not written", "RaftLog")
                     .was("journal.write(Records.beginning(index, term), effects)")
                     .is("journal.newestLsn()"),
-            bug("a snapshot carries the members of the beginning", "Snapshots")
+            bug("a snapshot carries the members of the beginning", "SnapshotTracker")
                     .was("configurations.at(position)")
                     .is("configurations.at(0)"),
-            bug("too many records are released", "Snapshots")
+            bug("too many records are released", "SnapshotTracker")
                     .was("effects.release(log.baseLsn());")
                     .is("effects.release(log.baseLsn() + 15);"),
             bug("reads are answered without asking anybody", "Leader")

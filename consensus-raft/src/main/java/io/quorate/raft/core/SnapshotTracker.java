@@ -11,7 +11,7 @@ import io.quorate.runtime.core.LogTail;
 import io.quorate.runtime.core.SnapshotInterval;
 
 /** Tracks the newest snapshot, decides when to take the next one, and compacts the log (§7). */
-final class Snapshots {
+final class SnapshotTracker {
 
     private final RaftConfig config;
     private final RaftLog log;
@@ -26,7 +26,7 @@ final class Snapshots {
     private long nextTick;
     private boolean releaseDue;
 
-    Snapshots(
+    SnapshotTracker(
             RaftConfig config,
             RaftLog log,
             Loads loads,
