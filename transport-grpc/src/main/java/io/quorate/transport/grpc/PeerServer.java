@@ -78,7 +78,7 @@ final class PeerServer {
 
     private Server build(InetSocketAddress bind, Inbound inbound, int flowWindowBytes) {
         UnknownCallers unknown = new UnknownCallers();
-        PeerCalls calls = new PeerCalls(context, inbound, unknown);
+        IncomingCalls calls = new IncomingCalls(context, inbound, unknown);
         NetSettings settings = context.settings();
         HealthStatusManager health = new HealthStatusManager();
         health.setStatus(Wire.DESCRIPTOR.getName(), ServingStatus.SERVING);

@@ -34,17 +34,17 @@ public final class Inbound {
 
     private final LocalNode local;
     private final boolean secure;
-    private final Listeners listeners;
+    private final GroupListeners listeners;
     private final Function<NodeId, @Nullable Link> links;
-    private final Callers callers;
+    private final CallingNodes callers;
     private final Map<NodeId, String> refusals = new ConcurrentHashMap<>();
 
-    Inbound(LocalNode local, Listeners listeners, Function<NodeId, @Nullable Link> links) {
+    Inbound(LocalNode local, GroupListeners listeners, Function<NodeId, @Nullable Link> links) {
         this.local = local;
         this.secure = local.settings().tls().isPresent();
         this.listeners = listeners;
         this.links = links;
-        this.callers = new Callers(node -> links.apply(node) != null);
+        this.callers = new CallingNodes(node -> links.apply(node) != null);
     }
 
     /** This node's identity, settings and limits. */

@@ -129,7 +129,7 @@ class BuildingBlocksTest {
         Inflow newer = why -> ended.add("newer");
         InboundLane lane = new InboundLane();
         lane.take(older);
-        Listeners listeners = new Listeners();
+        GroupListeners listeners = new GroupListeners();
         List<Envelope> arrived = new ArrayList<>();
         listeners.listen(
                 0,
@@ -147,7 +147,7 @@ class BuildingBlocksTest {
     }
 
     private static void deliver(
-            InboundLane lane, Inflow flow, Listeners listeners, Envelope... batch) {
+            InboundLane lane, Inflow flow, GroupListeners listeners, Envelope... batch) {
         lane.deliver(
                 flow,
                 isNewest ->
@@ -157,7 +157,7 @@ class BuildingBlocksTest {
 
     @Test
     void theRestOfABatchFindsNobodyOnceItsListenerIsGone() {
-        Listeners listeners = new Listeners();
+        GroupListeners listeners = new GroupListeners();
         List<Envelope> arrived = new ArrayList<>();
         List<Envelope> taken = new ArrayList<>();
         listeners.listen(
@@ -173,7 +173,7 @@ class BuildingBlocksTest {
 
     @Test
     void oneListenerThatMayBlockRequiresAWorker() {
-        Listeners listeners = new Listeners();
+        GroupListeners listeners = new GroupListeners();
         assertThat(listeners.arePrompt()).isTrue();
         listeners.listen(0, EnvelopeListener.prompt((channel, envelope) -> {}));
         assertThat(listeners.arePrompt()).isTrue();
@@ -188,7 +188,7 @@ class BuildingBlocksTest {
 
     @Test
     void nonPeersAreLimitedAndPeersAreAlwaysAdmitted() {
-        Callers callers = new Callers(node -> node.equals(ONE));
+        CallingNodes callers = new CallingNodes(node -> node.equals(ONE));
         for (int i = 0; i < Inbound.STRANGERS_MAX; i++) {
             assertThat(callers.enter(NodeId.of(100 + i), Channel.BULK)).isPresent();
         }

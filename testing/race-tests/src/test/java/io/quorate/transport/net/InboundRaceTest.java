@@ -24,7 +24,7 @@ class InboundRaceTest {
     @RaceTest({
         @Planted(in = Listening.class, right = "notifyAll();", wrong = ""),
         @Planted(
-                in = Listeners.class,
+                in = GroupListeners.class,
                 right = "listening.awaitEnd(System.nanoTime() + FOREVER_NANOS);",
                 wrong = "")
     })
@@ -34,7 +34,7 @@ class InboundRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = Listeners.class,
+                    in = GroupListeners.class,
                     right = "groups.values().forEach(Listening::end);",
                     wrong = ""))
     void noListenerIsCalledAfterTheClose() {
@@ -50,7 +50,7 @@ class InboundRaceTest {
         explore(
                 40,
                 () -> {
-                    Listeners listeners = new Listeners();
+                    GroupListeners listeners = new GroupListeners();
                     AtomicBoolean isRemoved = new AtomicBoolean();
                     listeners.listen(
                             0,
@@ -75,8 +75,9 @@ class InboundRaceTest {
                 });
     }
 
-    private static void deliverDuring(Consumer<Listeners> removal) throws InterruptedException {
-        Listeners listeners = new Listeners();
+    private static void deliverDuring(Consumer<GroupListeners> removal)
+            throws InterruptedException {
+        GroupListeners listeners = new GroupListeners();
         AtomicBoolean isRemoved = new AtomicBoolean();
         listeners.listen(0, (channel, envelope) -> check(!isRemoved.get(), "it listens"));
         concurrently(
@@ -97,13 +98,13 @@ class InboundRaceTest {
                 in = InboundLane.class,
                 right = "synchronized void deliver",
                 wrong = "void deliver"),
-        @Planted(in = Callers.class, right = "synchronized void leave", wrong = "void leave")
+        @Planted(in = CallingNodes.class, right = "synchronized void leave", wrong = "void leave")
     })
     void connectionsOfOneCallerNeverDeliverAtOnce() {
         explore(
                 150,
                 () -> {
-                    Callers callers = new Callers(node -> true);
+                    CallingNodes callers = new CallingNodes(node -> true);
                     AtomicInteger delivering = new AtomicInteger();
                     AtomicInteger ended = new AtomicInteger();
                     Schedules.Action connection =

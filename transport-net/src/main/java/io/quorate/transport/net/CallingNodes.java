@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A limited number of nodes that are not peers may connect too: if this node's membership is
  * outdated, it must receive messages from members that it does not know yet.
  */
-final class Callers {
+final class CallingNodes {
 
     /**
      * One connected node, with an {@link InboundLane} for each channel, which serializes the
@@ -38,7 +38,7 @@ final class Callers {
     private final Predicate<NodeId> isPeer;
     private final Map<NodeId, Caller> callers = new HashMap<>();
 
-    Callers(Predicate<NodeId> isPeer) {
+    CallingNodes(Predicate<NodeId> isPeer) {
         this.isPeer = isPeer;
     }
 

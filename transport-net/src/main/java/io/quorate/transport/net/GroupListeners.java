@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The listeners of all groups. */
-final class Listeners {
+final class GroupListeners {
 
     private static final long FOREVER_NANOS = Long.MAX_VALUE / 2;
 

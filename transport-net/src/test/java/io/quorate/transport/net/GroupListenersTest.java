@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class ListenersTest {
+class GroupListenersTest {
 
     private static List<Envelope> batch(int... groups) {
-        return IntStream.of(groups).mapToObj(ListenersTest::envelope).toList();
+        return IntStream.of(groups).mapToObj(GroupListenersTest::envelope).toList();
     }
 
     private static Envelope envelope(int group) {
@@ -24,7 +24,7 @@ class ListenersTest {
 
     @Test
     void aListenerThatMayBlockSlowsOnlyTheBatchesOfItsGroup() {
-        Listeners listeners = new Listeners();
+        GroupListeners listeners = new GroupListeners();
         listeners.listen(0, EnvelopeListener.prompt((channel, envelope) -> {}));
         listeners.listen(1, (channel, envelope) -> {});
 

@@ -17,7 +17,7 @@ import java.util.Optional;
  * Implements the peer service: checks the greeting of each call, and refuses the caller or starts
  * an {@link InboundStream}.
  */
-final class PeerCalls {
+final class IncomingCalls {
 
     /** The most batches of one stream that may wait for a listener. */
     private static final int MESSAGES_AHEAD = 8;
@@ -28,7 +28,7 @@ final class PeerCalls {
     private final Inbound inbound;
     private final UnknownCallers unknown;
 
-    PeerCalls(GrpcContext context, Inbound inbound, UnknownCallers unknown) {
+    IncomingCalls(GrpcContext context, Inbound inbound, UnknownCallers unknown) {
         this.unknown = unknown;
         this.context = context;
         this.inbound = inbound;
