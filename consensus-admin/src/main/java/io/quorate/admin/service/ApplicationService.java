@@ -32,12 +32,14 @@ public final class ApplicationService implements AutoCloseable {
     /** It names no leader's address: the port forwards to the leader itself. */
     public static final CallFailures FAILURES = new CallFailures(leader -> "", Optional::empty);
 
-    private static final Relay<StatusRequest, StatusReply> STATUS =
-            new Relay<>("admin-status", StatusRequest.parser(), StatusReply.parser());
-    private static final Relay<ClusterHealthRequest, ClusterHealthReply> HEALTH =
-            new Relay<>("admin-health", ClusterHealthRequest.parser(), ClusterHealthReply.parser());
-    private static final Relay<TakeSnapshotRequest, TakeSnapshotReply> SNAPSHOT =
-            new Relay<>("admin-snapshot", TakeSnapshotRequest.parser(), TakeSnapshotReply.parser());
+    private static final MemberRelay<StatusRequest, StatusReply> STATUS =
+            new MemberRelay<>("admin-status", StatusRequest.parser(), StatusReply.parser());
+    private static final MemberRelay<ClusterHealthRequest, ClusterHealthReply> HEALTH =
+            new MemberRelay<>(
+                    "admin-health", ClusterHealthRequest.parser(), ClusterHealthReply.parser());
+    private static final MemberRelay<TakeSnapshotRequest, TakeSnapshotReply> SNAPSHOT =
+            new MemberRelay<>(
+                    "admin-snapshot", TakeSnapshotRequest.parser(), TakeSnapshotReply.parser());
 
     /** The most groups that an error lists. */
     private static final int LISTED_MAX = 20;

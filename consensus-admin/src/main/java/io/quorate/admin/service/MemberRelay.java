@@ -28,7 +28,7 @@ import java.util.function.Function;
  *
  * @param topic the name of these calls in {@link PeerCalls}
  */
-record Relay<Q extends Message, A extends Message>(
+record MemberRelay<Q extends Message, A extends Message>(
         String topic, Parser<Q> requests, Parser<A> replies) {
 
     private static final byte REPLY = 0;
