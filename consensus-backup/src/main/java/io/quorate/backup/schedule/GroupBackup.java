@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica's work for its group's backups, in steps that the {@link Scheduler} calls, and its
- * status. A step that fails is repeated later. Thread-safe, with one thread at a time for each kind
- * of step.
+ * One replica's work for its group's backups, in steps that the {@link BackupThreads} calls, and
+ * its status. A step that fails is repeated later. Thread-safe, with one thread at a time for each
+ * kind of step.
  */
 final class GroupBackup implements LogThreads.Source {
     private static final Logger LOG = LoggerFactory.getLogger(GroupBackup.class);
@@ -47,7 +47,7 @@ final class GroupBackup implements LogThreads.Source {
     /**
      * The parts that work on one archive. A group gets another if the ID of its history changes.
      */
-    private record Uploads(ArchiveId id, LogUploader log, SnapshotSchedule snapshots) {}
+    private record Uploads(ArchiveId id, LogUploader log, UploadSchedule snapshots) {}
 
     private record Failure(String problem, long sinceMillis) {}
 
@@ -59,7 +59,7 @@ final class GroupBackup implements LogThreads.Source {
     private final BackupOrigin origin;
     private final BackupSettings settings;
     private final ObjectStore store;
-    private final Spool spool;
+    private final CommandSpool spool;
     private final LongSupplier ownClock;
 
     private final AtomicReference<@Nullable Failure> logFailure = new AtomicReference<>();
@@ -81,7 +81,7 @@ final class GroupBackup implements LogThreads.Source {
             BackupOrigin origin,
             BackupSettings settings,
             ObjectStore store,
-            Spool spool,
+            CommandSpool spool,
             LongSupplier ownClock) {
         this.origin = origin;
         this.settings = settings;
@@ -172,7 +172,7 @@ final class GroupBackup implements LogThreads.Source {
         return snapshots().filter(schedule -> schedule.isResting(spool.needed())).isPresent();
     }
 
-    private Optional<SnapshotSchedule> snapshots() {
+    private Optional<UploadSchedule> snapshots() {
         return Optional.ofNullable(uploads).map(Uploads::snapshots);
     }
 
@@ -263,7 +263,7 @@ final class GroupBackup implements LogThreads.Source {
                             id,
                             new LogUploader(
                                     archive, spool, settings, this::isDestructive, frontier),
-                            new SnapshotSchedule(archive, settings, replica, frontier, upload));
+                            new UploadSchedule(archive, settings, replica, frontier, upload));
         }
         return uploads;
     }
@@ -280,12 +280,12 @@ final class GroupBackup implements LogThreads.Source {
                 reached.snapshot().map(name -> Instant.ofEpochMilli(name.timeMillis())),
                 spool.bytes(),
                 failure().map(Failure::problem).or(this::retentionProblem),
-                snapshots().flatMap(SnapshotSchedule::oldKeyUntil));
+                snapshots().flatMap(UploadSchedule::oldKeyUntil));
     }
 
     private Optional<String> retentionProblem() {
         return snapshots()
-                .flatMap(SnapshotSchedule::refusedDeletion)
+                .flatMap(UploadSchedule::refusedDeletion)
                 .map(e -> "expired backups cannot be deleted: " + describe(e));
     }
 

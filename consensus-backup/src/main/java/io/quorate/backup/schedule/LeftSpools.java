@@ -82,7 +82,7 @@ final class LeftSpools implements AutoCloseable {
         waiting.forEach(Left::close);
     }
 
-    private record Opened(Spool spool, LogUploader log) {}
+    private record Opened(CommandSpool spool, LogUploader log) {}
 
     private final class Left implements LogThreads.Source, BackupReporter {
         private final Path folder;
@@ -128,7 +128,7 @@ final class LeftSpools implements AutoCloseable {
         }
 
         private Opened open(SpoolLabel label) {
-            Spool spool = Spool.open(folder, label::storage, space);
+            CommandSpool spool = CommandSpool.open(folder, label::storage, space);
             return new Opened(
                     spool,
                     new LogUploader(

@@ -40,7 +40,7 @@ final class LogUploader {
     }
 
     private final Archive archive;
-    private final Spool spool;
+    private final CommandSpool spool;
     private final BackupSettings settings;
     private final Predicate<Bytes> isDestructive;
     private final Frontier frontier;
@@ -56,7 +56,7 @@ final class LogUploader {
 
     LogUploader(
             Archive archive,
-            Spool spool,
+            CommandSpool spool,
             BackupSettings settings,
             Predicate<Bytes> isDestructive,
             Frontier frontier) {
@@ -134,7 +134,7 @@ final class LogUploader {
         boolean uploads = isOwnTurn;
         long wanted = spool.needed();
         while (released < wanted) {
-            Spool.Batch batch = spool.read(released, memory::resize).orElse(null);
+            CommandSpool.Batch batch = spool.read(released, memory::resize).orElse(null);
             if (batch == null) {
                 released = wanted;
                 break;
@@ -167,7 +167,8 @@ final class LogUploader {
     }
 
     /** Compares the first and the last command of each object with this replica's. */
-    private void requireSameCommands(Spool.Batch batch, List<LogName> stored) throws ForkException {
+    private void requireSameCommands(CommandSpool.Batch batch, List<LogName> stored)
+            throws ForkException {
         if (stored.stream().allMatch(name -> name.last() <= batch.after())) {
             return;
         }
@@ -190,7 +191,7 @@ final class LogUploader {
     }
 
     /** Releases the batch's first commands as far as the objects have them; false if none. */
-    private boolean releaseStored(Spool.Batch batch, List<LogName> stored) {
+    private boolean releaseStored(CommandSpool.Batch batch, List<LogName> stored) {
         long position = batch.after();
         for (LogName name : stored) {
             if (name.continues(position)) {
@@ -204,7 +205,7 @@ final class LogUploader {
         return position > batch.after();
     }
 
-    private void upload(Spool.Batch batch, List<LogName> stored) throws IOException {
+    private void upload(CommandSpool.Batch batch, List<LogName> stored) throws IOException {
         boolean isMarked =
                 batch.commands().stream()
                         .map(command -> command.decision().command())

@@ -14,12 +14,12 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * A state machine that writes what it has applied to a {@link Spool}. It lies beneath engines and
- * their changes, so the record is the same whichever engine has decided it.
+ * A state machine that writes what it has applied to a {@link CommandSpool}. It lies beneath
+ * engines and their changes, so the record is the same whichever engine has decided it.
  */
 final class Recorder implements StateMachine {
     private final StateMachine state;
-    private final Spool spool;
+    private final CommandSpool spool;
     private final Function<Bytes, OptionalLong> times;
     private final LongSupplier wallMillis;
 
@@ -28,7 +28,7 @@ final class Recorder implements StateMachine {
 
     Recorder(
             StateMachine state,
-            Spool spool,
+            CommandSpool spool,
             Function<Bytes, OptionalLong> times,
             LongSupplier wallMillis) {
         this.state = state;

@@ -88,7 +88,7 @@ public final class SchedulerProvider implements BackupSchedulerProvider {
                                     .formatted(checked.location()))
                     .asException();
         }
-        return new Scheduler(
+        return new BackupThreads(
                 self,
                 folder,
                 checked,

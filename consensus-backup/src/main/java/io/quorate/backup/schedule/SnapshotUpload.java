@@ -43,7 +43,7 @@ final class SnapshotUpload {
     private final BackupSettings settings;
     private final BackupSubject subject;
     private final UploadPace pace;
-    private final Spool spool;
+    private final CommandSpool spool;
 
     /** The files that need no upload, by their IDs. After a failure, the next attempt has them. */
     private final Map<String, SnapshotIndex.File> stored = new HashMap<>();
@@ -58,7 +58,7 @@ final class SnapshotUpload {
             BackupSettings settings,
             BackupSubject subject,
             UploadPace pace,
-            Spool spool) {
+            CommandSpool spool) {
         this.archive = archive;
         this.origin = origin;
         this.settings = settings;

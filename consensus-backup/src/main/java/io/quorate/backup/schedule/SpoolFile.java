@@ -18,10 +18,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file of a {@link Spool}, with all commands after a position. It has the ID of its storage as
- * {@link DataOutputStream#writeUTF} writes it, that position and its complement as longs, and then
- * {@link LoggedCommand}s. One with the epoch -1 stands for positions without a command. Not
- * thread-safe.
+ * One file of a {@link CommandSpool}, with all commands after a position. It has the ID of its
+ * storage as {@link DataOutputStream#writeUTF} writes it, that position and its complement as
+ * longs, and then {@link LoggedCommand}s. One with the epoch -1 stands for positions without a
+ * command. Not thread-safe.
  */
 final class SpoolFile {
     private static final long SKIP_EPOCH = -1;

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What it takes to upload a {@link Spool} without its replica. Its file has the archive's name and
- * the ID of the storage, each on a line.
+ * What it takes to upload a {@link CommandSpool} without its replica. Its file has the archive's
+ * name and the ID of the storage, each on a line.
  */
 record SpoolLabel(ArchiveId archive, String storage) {
     private static final String FILE = "label";

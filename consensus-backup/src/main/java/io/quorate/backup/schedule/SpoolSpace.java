@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** The disk space and the memory that the {@link Spool}s of a node share. Thread-safe. */
+/** The disk space and the memory that the {@link CommandSpool}s of a node share. Thread-safe. */
 final class SpoolSpace {
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -20,7 +20,7 @@ final class SpoolSpace {
     private final LongSupplier nanoTime;
     private final BatchMemory memory = new BatchMemory();
     private final AtomicLong used = new AtomicLong();
-    private final Set<Spool> spools = new CopyOnWriteArraySet<>();
+    private final Set<CommandSpool> spools = new CopyOnWriteArraySet<>();
 
     private volatile long nextCheckNanos;
     private volatile long lastSpareBytes;
@@ -39,11 +39,11 @@ final class SpoolSpace {
         return memory;
     }
 
-    void share(Spool spool) {
+    void share(CommandSpool spool) {
         spools.add(spool);
     }
 
-    void leave(Spool spool) {
+    void leave(CommandSpool spool) {
         spools.remove(spool);
     }
 
@@ -56,8 +56,8 @@ final class SpoolSpace {
         while (hasDropped && isExceeded()) {
             hasDropped =
                     spools.stream()
-                            .max(Comparator.comparingLong(Spool::bytes))
-                            .map(Spool::dropOldest)
+                            .max(Comparator.comparingLong(CommandSpool::bytes))
+                            .map(CommandSpool::dropOldest)
                             .orElse(false);
         }
     }

@@ -15,7 +15,7 @@ final class UploadPace {
     private static final int PARTS = 25;
 
     private final long bytesPerSecond;
-    private final Spool spool;
+    private final CommandSpool spool;
     private final BooleanSupplier isCancelled;
 
     private long lastNanos;
@@ -24,7 +24,7 @@ final class UploadPace {
     private int lastBytes;
     private boolean hadSpareSpace;
 
-    UploadPace(long bytesPerSecond, Spool spool, BooleanSupplier isCancelled) {
+    UploadPace(long bytesPerSecond, CommandSpool spool, BooleanSupplier isCancelled) {
         this.bytesPerSecond = bytesPerSecond;
         this.spool = spool;
         this.isCancelled = isCancelled;

@@ -1,12 +1,12 @@
 /**
  * What a running node does for backups. Begin at {@code GroupBackup}: {@code Recorder} writes
- * applied commands to the {@code Spool}, and {@code LogUploader} uploads them; {@code
- * SnapshotSchedule} decides when {@code SnapshotUpload} and {@code Retention} run. Nodes coordinate
+ * applied commands to the {@code CommandSpool}, and {@code LogUploader} uploads them; {@code
+ * UploadSchedule} decides when {@code SnapshotUpload} and {@code Retention} run. Nodes coordinate
  * only through the store. Internal.
  *
  * <ul>
  *   <li>Setup: {@link SchedulerProvider}, {@code BackupSettings}, and the threads of the {@code
- *       Scheduler}, with {@code LogThreads}.
+ *       BackupThreads}, with {@code LogThreads}.
  *   <li>Removed replicas: {@code LeftSpools} uploads their commands to where a {@code SpoolLabel}
  *       says.
  *   <li>Limits: {@code SpoolSpace} for the local disk, {@code BatchMemory} for the heap, and {@code

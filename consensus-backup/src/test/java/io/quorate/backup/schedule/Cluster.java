@@ -228,7 +228,7 @@ final class Cluster {
                             origin,
                             settings,
                             store,
-                            Spool.open(spool(), () -> storage, space),
+                            CommandSpool.open(spool(), () -> storage, space),
                             () -> nowMillis + ownClockError);
             recorded =
                     backup.record(

@@ -16,7 +16,7 @@ class SpoolSpaceTest {
 
     @TempDir Path folder;
 
-    private static void append(Spool spool, int commands) {
+    private static void append(CommandSpool spool, int commands) {
         for (long position = 1; position <= commands; position++) {
             Decision decision = new Decision(position, 1, Bytes.wrap(new byte[1 << 10]));
             spool.append(position - 1, List.of(new LoggedCommand(decision, 0)));
@@ -26,8 +26,8 @@ class SpoolSpaceTest {
     @Test
     void theLargestSpoolGivesWay() {
         SpoolSpace space = new SpoolSpace(SPACE_BYTES, () -> Long.MAX_VALUE, () -> 0);
-        Spool busy = Spool.open(folder.resolve("1"), () -> "storage", space);
-        Spool quiet = Spool.open(folder.resolve("2"), () -> "storage", space);
+        CommandSpool busy = CommandSpool.open(folder.resolve("1"), () -> "storage", space);
+        CommandSpool quiet = CommandSpool.open(folder.resolve("2"), () -> "storage", space);
 
         append(busy, 950);
         append(quiet, 100);

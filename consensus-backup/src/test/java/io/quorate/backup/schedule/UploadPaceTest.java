@@ -21,7 +21,8 @@ class UploadPaceTest {
         SpoolSpace space =
                 new SpoolSpace(
                         1 << 20, spareBytes::get, () -> nanos.addAndGet(1_000 * MILLISECOND));
-        return new UploadPace(32 << 20, Spool.open(folder, () -> "storage", space), () -> false);
+        return new UploadPace(
+                32 << 20, CommandSpool.open(folder, () -> "storage", space), () -> false);
     }
 
     @Test

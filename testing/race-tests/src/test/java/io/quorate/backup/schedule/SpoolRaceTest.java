@@ -20,7 +20,7 @@ class SpoolRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = Spool.class,
+                    in = CommandSpool.class,
                     right = "if (files.contains(file)) {",
                     wrong = "if (true) {"))
     void aReplayThatCutsTheFileOfAReadLosesNothing() throws IOException {
@@ -29,7 +29,7 @@ class SpoolRaceTest {
             explore(
                     30,
                     () -> {
-                        Spool spool = spoolIn(folder);
+                        CommandSpool spool = spoolIn(folder);
                         spool.append(0, List.of(command(1), command(2), command(3)));
                         concurrently(
                                 () ->
@@ -47,11 +47,12 @@ class SpoolRaceTest {
         }
     }
 
-    private static Spool spoolIn(Path folder) throws IOException {
+    private static CommandSpool spoolIn(Path folder) throws IOException {
         for (String name : folder.toFile().list()) {
             Files.delete(folder.resolve(name));
         }
-        return Spool.open(folder, () -> "storage", new SpoolSpace(1 << 20, () -> 1 << 30, () -> 0));
+        return CommandSpool.open(
+                folder, () -> "storage", new SpoolSpace(1 << 20, () -> 1 << 30, () -> 0));
     }
 
     private static LoggedCommand command(long position) {

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * replicas share no files, and only it can leave out the unchanged ones. The leader and then the
  * others step in if they see no progress in the archive. For one thread.
  */
-final class SnapshotSchedule {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);
+final class UploadSchedule {
+    private static final Logger LOG = LoggerFactory.getLogger(UploadSchedule.class);
     private static final int POLL_TICKS = 60;
     private static final int DUE_POLL_TICKS = 2;
     private static final int SURVEY_TICKS = 3_600;
@@ -76,7 +76,7 @@ final class SnapshotSchedule {
     /** What the replica needed at the last poll. */
     private long polled = -1;
 
-    SnapshotSchedule(
+    UploadSchedule(
             Archive archive,
             BackupSettings settings,
             BackupSubject subject,
@@ -114,7 +114,7 @@ final class SnapshotSchedule {
     /**
      * Does what is due.
      *
-     * @param needed as {@link Spool#needed}
+     * @param needed as {@link CommandSpool#needed}
      * @param mayWrite see {@link LogUploader#hasCompared}
      * @return false if nothing was
      */

@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The threads of a node's backups. Snapshots take turns on one, which holds up no log. */
-final class Scheduler implements BackupScheduler {
-    private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+final class BackupThreads implements BackupScheduler {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupThreads.class);
     private static final String SPOOLS = "backup-spool";
     private static final long CLOSE_SECONDS = 3;
 
@@ -57,7 +57,7 @@ final class Scheduler implements BackupScheduler {
     /** While a last upload that has timed out goes on, further groups close without waiting. */
     private volatile Future<?> overdue = CompletableFuture.allOf();
 
-    Scheduler(NodeId self, Path folder, BackupSettings settings, ObjectStore store) {
+    BackupThreads(NodeId self, Path folder, BackupSettings settings, ObjectStore store) {
         this.spools = folder.resolve(SPOOLS);
         this.settings = settings;
         this.store = store;
@@ -89,7 +89,7 @@ final class Scheduler implements BackupScheduler {
     @Override
     public ScheduledBackup add(BackupOrigin origin, Supplier<String> storage) {
         uploaded.remove(origin.group());
-        Spool spool = Spool.open(folderOf(origin.group()), storage, space);
+        CommandSpool spool = CommandSpool.open(folderOf(origin.group()), storage, space);
         return new Scheduled(
                 origin.group(),
                 new GroupBackup(origin, settings, store, spool, System::currentTimeMillis));

@@ -24,18 +24,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real threads, for replicas that a {@link Cluster} stands in for. */
 @Timeout(60)
-class SchedulerTest extends BackupRig {
+class BackupThreadsTest extends BackupRig {
 
     private Cluster group(String history) throws IOException {
         return new Cluster(folder, store, history, Map.of("log_interval", "10ms"));
     }
 
-    private Scheduler open() throws IOException {
-        return new Scheduler(NodeId.of(1), folder, group("any").settings, store);
+    private BackupThreads open() throws IOException {
+        return new BackupThreads(NodeId.of(1), folder, group("any").settings, store);
     }
 
     /** Starts the backups of a leader that has applied the group's log. */
-    private ScheduledBackup start(Scheduler scheduler, int number, Cluster group) {
+    private ScheduledBackup start(BackupThreads scheduler, int number, Cluster group) {
         ScheduledBackup backup =
                 scheduler.add(
                         new BackupOrigin(new ClusterId("shop"), NodeId.of(1), true, number),
@@ -68,13 +68,13 @@ class SchedulerTest extends BackupRig {
         removed.run(3);
         store.isAway = true;
         removed.write("only in the spool");
-        try (Scheduler scheduler = open()) {
+        try (BackupThreads scheduler = open()) {
             start(scheduler, 7, removed).close();
             if (isRemovedBeforeRestart) {
                 scheduler.remove(7);
             }
         }
-        try (Scheduler scheduler = open()) {
+        try (BackupThreads scheduler = open()) {
             scheduler.remove(7);
             start(scheduler, 7, group("successor")).close();
             assertThat(scheduler.removed()).hasSize(1);
@@ -100,7 +100,7 @@ class SchedulerTest extends BackupRig {
                         answer.join();
                     }
                 };
-        try (Scheduler scheduler = open()) {
+        try (BackupThreads scheduler = open()) {
             List<ScheduledBackup> backups = new ArrayList<>();
             for (int i = 1; i <= groups; i++) {
                 Cluster group = group("group" + i);

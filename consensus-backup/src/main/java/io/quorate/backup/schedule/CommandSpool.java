@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * Invariant: a {@link Batch} has every command between its two ends, so a loss always shows as a
  * gap.
  */
-final class Spool {
-    private static final Logger LOG = LoggerFactory.getLogger(Spool.class);
+final class CommandSpool {
+    private static final Logger LOG = LoggerFactory.getLogger(CommandSpool.class);
     private static final Pattern NAME = Pattern.compile("\\d{18}\\.spool");
 
     /** A file of this size is replaced once it is uploaded, so that an idle group keeps little. */
@@ -69,15 +69,15 @@ final class Spool {
     /** Where the last batch has ended. For the reader only. */
     private @Nullable Extent lastRead;
 
-    private Spool(Path folder, Supplier<String> storage, SpoolSpace space) {
+    private CommandSpool(Path folder, Supplier<String> storage, SpoolSpace space) {
         this.folder = folder;
         this.storage = storage;
         this.space = space;
     }
 
     /** Opens a spool with the files that this storage has left. The folder need not exist. */
-    static Spool open(Path folder, Supplier<String> storage, SpoolSpace space) {
-        Spool spool = new Spool(folder, storage, space);
+    static CommandSpool open(Path folder, Supplier<String> storage, SpoolSpace space) {
+        CommandSpool spool = new CommandSpool(folder, storage, space);
         String[] names = Objects.requireNonNullElse(folder.toFile().list(), new String[0]);
         Stream.of(names).filter(NAME.asMatchPredicate()).sorted().forEach(spool::recover);
         space.share(spool);
