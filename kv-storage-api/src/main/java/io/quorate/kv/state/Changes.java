@@ -37,7 +37,7 @@ final class Changes {
 
     /** Assigns the following changes to the command at {@code newPosition}. */
     void moveTo(long newPosition) {
-        Invariant.check(
+        StateInvariant.check(
                 newPosition > position,
                 "a batch goes from position %d to %d",
                 position,
@@ -144,7 +144,7 @@ final class Changes {
 
     void dropFamily(String name) {
 
-        Invariant.check(
+        StateInvariant.check(
                 !name.equals(Layout.FAMILY),
                 "version %d drops the history and the sessions",
                 position);
@@ -157,7 +157,7 @@ final class Changes {
     }
 
     private void add(KvOperation operation) {
-        Invariant.check(position > 0, "a change belongs to no command");
+        StateInvariant.check(position > 0, "a change belongs to no command");
         operations.add(new PositionedOperation(position, operation));
         heldBytes += OVERHEAD_BYTES;
         if (operation instanceof KvOperation.Put put) {
@@ -172,7 +172,7 @@ final class Changes {
      * batch ends.
      */
     void reserve(long bytes) {
-        Invariant.check(bytes >= 0, "a batch reserves %d bytes", bytes);
+        StateInvariant.check(bytes >= 0, "a batch reserves %d bytes", bytes);
         heldBytes += bytes;
     }
 

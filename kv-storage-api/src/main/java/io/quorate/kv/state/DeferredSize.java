@@ -37,7 +37,7 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
         Map<Long, FamilyReader> readers = new HashMap<>();
         StateRecords.families(state.store())
                 .forEach((name, incarnation) -> readers.put(incarnation, state.present(name)));
-        List<Segment> segments = state.window().segmentsAbove(meta.storedThrough());
+        List<WindowSegment> segments = state.window().segmentsAbove(meta.storedThrough());
         List<int[]> keys = segments.stream().map(DeferredSize::firstWrites).toList();
         int count = keys.stream().mapToInt(some -> some.length).sum();
         int stride = count <= COUNTED_MAX ? 1 : count / SAMPLES;
@@ -48,14 +48,14 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
         return new DeferredSize(meta.newestPacked(), meta.common().oldest(), sum);
     }
 
-    private static int[] firstWrites(Segment segment) {
+    private static int[] firstWrites(WindowSegment segment) {
         return IntStream.range(0, segment.size())
-                .filter(index -> segment.previous(index) == Segment.NONE)
+                .filter(index -> segment.previous(index) == WindowSegment.NONE)
                 .toArray();
     }
 
     private static StoreSize estimate(
-            Segment segment, int[] firstWrites, int stride, Map<Long, FamilyReader> readers) {
+            WindowSegment segment, int[] firstWrites, int stride, Map<Long, FamilyReader> readers) {
         StoreSize sum = StoreSize.NONE;
         int samples = 0;
         for (int i = 0; i < firstWrites.length; i += stride) {
@@ -70,15 +70,18 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
     }
 
     /**
-     * How much the store grows by the deferred writes to one key in one {@link Segment} of the
-     * history. {@code first} is the first of these writes.
+     * How much the store grows by the deferred writes to one key in one {@link WindowSegment} of
+     * the history. {@code first} is the first of these writes.
      */
     private static StoreSize growth(Write first, FamilyReader reader) {
         PackedMeta meta = reader.state().meta();
         Bytes key = first.key();
         int last =
                 first.segment()
-                        .newest(Segment.hash(first.incarnation(), key), first.incarnation(), key);
+                        .newest(
+                                WindowSegment.hash(first.incarnation(), key),
+                                first.incarnation(),
+                                key);
         long from = Math.max(first.version() - 1, meta.storedThrough());
         long to = Math.min(first.segment().version(last), meta.newestPacked());
         if (from >= to) {

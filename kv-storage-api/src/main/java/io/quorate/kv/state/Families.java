@@ -23,11 +23,11 @@ final class Families {
     }
 
     void add(String name, long incarnation) {
-        Invariant.check(
+        StateInvariant.check(
                 !incarnations.containsKey(name),
                 "version %d creates a column family that exists",
                 incarnation);
-        Invariant.check(
+        StateInvariant.check(
                 !names.containsKey(incarnation),
                 "version %d creates two column families",
                 incarnation);
@@ -37,7 +37,7 @@ final class Families {
 
     void remove(String name) {
         Long incarnation = incarnations.remove(name);
-        Invariant.check(
+        StateInvariant.check(
                 incarnation != null && incarnation > 0,
                 "a missing or the default column family is dropped");
         names.remove(incarnation);

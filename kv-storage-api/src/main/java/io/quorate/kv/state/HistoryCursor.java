@@ -53,7 +53,7 @@ final class HistoryCursor {
                         ? HistoryPack.decode(stored, after)
                         : List.of(
                                 new HistoryPack.Version(Layout.versionOf(key), stored, List.of()));
-        Invariant.check(
+        StateInvariant.check(
                 !versions.isEmpty() && lastInEntry() == Layout.versionOf(key),
                 "the pack stored under version %d ends at another version",
                 Layout.versionOf(key));
@@ -66,8 +66,8 @@ final class HistoryCursor {
         return versions.get(at).number();
     }
 
-    HistoryRecord record() {
-        return HistoryRecord.decode(versions.get(at).record());
+    VersionRecord record() {
+        return VersionRecord.decode(versions.get(at).record());
     }
 
     /**

@@ -23,7 +23,7 @@ final class HistoryPack {
     /**
      * One version in a pack.
      *
-     * @param record its encoded {@link HistoryRecord}
+     * @param record its encoded {@link VersionRecord}
      * @param images one for each key of the record: the new value of a deferred write, or else the
      *     before-image, which is empty if the write did not change the value
      */
@@ -42,7 +42,7 @@ final class HistoryPack {
          * key that it would have if it were stored as a separate entry.
          */
         void forEachImage(BiConsumer<Bytes, Bytes> visitor) {
-            HistoryRecord.decode(record).forEachImage(number, images, visitor);
+            VersionRecord.decode(record).forEachImage(number, images, visitor);
         }
     }
 
@@ -61,10 +61,10 @@ final class HistoryPack {
         byte[] bytes = new byte[size];
         ByteBuffer out = ByteBuffer.wrap(bytes).put(MARK);
         for (Version version : versions) {
-            HistoryRecord.write(out.putLong(version.number()), version.record());
+            VersionRecord.write(out.putLong(version.number()), version.record());
             out.putInt(version.images().size());
             for (Bytes image : version.images()) {
-                HistoryRecord.write(out, image);
+                VersionRecord.write(out, image);
             }
         }
         return Bytes.wrap(bytes);
@@ -75,7 +75,7 @@ final class HistoryPack {
         try {
             return read(pack, after);
         } catch (BufferUnderflowException e) {
-            throw HistoryRecord.damaged(e);
+            throw VersionRecord.damaged(e);
         }
     }
 
@@ -97,7 +97,7 @@ final class HistoryPack {
     }
 
     private static Bytes slice(Bytes pack, ByteBuffer in) {
-        int size = HistoryRecord.readLength(in);
+        int size = VersionRecord.readLength(in);
         int begin = in.position();
         in.position(begin + size);
         return pack.slice(begin, begin + size);

@@ -70,7 +70,7 @@ final class HistoryWriter {
      * Rebuilds the list of packs at load time: adds the stored version at the cursor, if it is
      * packed. The caller has already decoded its record.
      */
-    void load(HistoryCursor stored, HistoryRecord record) {
+    void load(HistoryCursor stored, VersionRecord record) {
         stored.packed()
                 .ifPresent(version -> addToOpenPack(version, weight(record, version.images())));
         if (!open.isEmpty() && stored.version() == stored.lastInEntry()) {
@@ -85,18 +85,18 @@ final class HistoryWriter {
      */
     Write.Kind add(
             long version,
-            HistoryRecord record,
+            VersionRecord record,
             List<Bytes> images,
             boolean isDeferred,
             Changes changes) {
-        Invariant.check(
+        StateInvariant.check(
                 version > Math.max(deletedThrough, newestPacked),
                 "version %d is stored after version %d",
                 version,
                 Math.max(deletedThrough, newestPacked));
-        Invariant.check(
+        StateInvariant.check(
                 mayPack || !isDeferred, "version %d is deferred in a store without packs", version);
-        Invariant.check(
+        StateInvariant.check(
                 isDeferred || firstDeferred == 0,
                 "version %d is not deferred, although the writes from version %d on are",
                 version,
@@ -125,7 +125,7 @@ final class HistoryWriter {
      * The approximate size of a version in bytes: that of its keys and ranges, plus that of the
      * images (the old or new values of its keys) that are actually stored.
      */
-    private static long weight(HistoryRecord record, List<Bytes> images) {
+    private static long weight(VersionRecord record, List<Bytes> images) {
         long weight = record.weight() - record.imageBytes();
         for (Bytes image : images) {
             weight += image.size();
@@ -148,7 +148,7 @@ final class HistoryWriter {
     }
 
     private void closePack() {
-        Invariant.check(
+        StateInvariant.check(
                 packs.isEmpty() || packs.getLast().last() < open.get(0).number(),
                 "the pack that ends at version %d overlaps the previous one",
                 newestPacked);
@@ -159,7 +159,7 @@ final class HistoryWriter {
 
     /** Deletes the oldest stored version. */
     void delete(long version, Changes changes) {
-        Invariant.check(
+        StateInvariant.check(
                 version > deletedThrough,
                 "the history of version %d is deleted after that of %d",
                 version,
@@ -169,7 +169,7 @@ final class HistoryWriter {
             writePack(changes);
         }
         Pack oldest = packs.peekFirst();
-        Invariant.check(
+        StateInvariant.check(
                 oldest == null || version <= oldest.last(),
                 "the history of version %d is deleted before an older pack",
                 version);
@@ -181,8 +181,8 @@ final class HistoryWriter {
         }
     }
 
-    private static HistoryRecord read(long version, Changes changes) {
-        return HistoryRecord.decode(
+    private static VersionRecord read(long version, Changes changes) {
+        return VersionRecord.decode(
                 changes.get(Layout.FAMILY, Layout.history(version))
                         .orElseThrow(
                                 () ->
@@ -191,8 +191,8 @@ final class HistoryWriter {
                                                         + version)));
     }
 
-    private static void deleteEntries(long version, HistoryRecord record, Changes changes) {
-        for (HistoryRecord.WrittenKey written : record.keys()) {
+    private static void deleteEntries(long version, VersionRecord record, Changes changes) {
+        for (VersionRecord.WrittenKey written : record.keys()) {
             changes.delete(Layout.before(written.incarnation(), written.key(), version));
         }
         changes.delete(Layout.history(version));
@@ -203,7 +203,7 @@ final class HistoryWriter {
      */
     void finish(Meta meta, Changes changes) {
         writePack(changes);
-        Invariant.check(
+        StateInvariant.check(
                 deletedThrough <= meta.oldest(),
                 "the history is deleted through version %d, but version %d is readable",
                 deletedThrough,

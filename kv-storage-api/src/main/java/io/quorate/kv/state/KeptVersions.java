@@ -23,8 +23,10 @@ final class KeptVersions {
     }
 
     void add(long version, long versionWeight) {
-        Invariant.check(size == 0 || version > last(), "version %d is kept out of order", version);
-        Invariant.check(versionWeight >= 0, "version %d weighs %d bytes", version, versionWeight);
+        StateInvariant.check(
+                size == 0 || version > last(), "version %d is kept out of order", version);
+        StateInvariant.check(
+                versionWeight >= 0, "version %d weighs %d bytes", version, versionWeight);
         if (2 * size == ring.length) {
             long[] larger = new long[2 * ring.length];
             System.arraycopy(ring, head, larger, 0, ring.length - head);
@@ -39,7 +41,7 @@ final class KeptVersions {
     }
 
     long first() {
-        Invariant.check(size > 0, "no version is kept");
+        StateInvariant.check(size > 0, "no version is kept");
         return ring[head];
     }
 

@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A sorted index of the keys in one {@link Segment} of the history. Range reads update it lazily,
- * so it adds no cost to writes.
+ * A sorted index of the keys in one {@link WindowSegment} of the history. Range reads update it
+ * lazily, so it adds no cost to writes.
  */
 final class KeyOrder {
 
-    private final Segment segment;
+    private final WindowSegment segment;
     private int[] sorted = {};
 
     /** How many of the segment's writes have been indexed in {@link #sorted}. */
     private int covered;
 
-    KeyOrder(Segment segment) {
+    KeyOrder(WindowSegment segment) {
         this.segment = segment;
     }
 
@@ -28,7 +28,7 @@ final class KeyOrder {
         int size = segment.size();
         List<Integer> added = new ArrayList<>();
         for (int index = covered; index < size; index++) {
-            if (segment.previous(index) == Segment.NONE) {
+            if (segment.previous(index) == WindowSegment.NONE) {
                 added.add(index);
             }
         }
@@ -59,7 +59,7 @@ final class KeyOrder {
     /**
      * The number of keys in {@code sorted} that come before {@code key}, found by binary search.
      */
-    static int search(Segment segment, int[] sorted, long incarnation, Bytes key) {
+    static int search(WindowSegment segment, int[] sorted, long incarnation, Bytes key) {
         int low = 0;
         int high = sorted.length;
         while (low < high) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 record StateView(KvView store, PackedMeta meta, Window window) implements StateReader {
 
     StateView {
-        Invariant.check(
+        StateInvariant.check(
                 window.droppedThrough() <= meta.common().oldest(),
                 "the window begins above version %d, but version %d is readable",
                 window.droppedThrough(),

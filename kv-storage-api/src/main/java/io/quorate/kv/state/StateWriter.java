@@ -101,7 +101,7 @@ final class StateWriter {
         families.reset(stored);
         StateRecords.requireVersioned(view, stored);
         for (long created : stored.values()) {
-            Invariant.check(
+            StateInvariant.check(
                     created <= meta.numbering().versionAt(view.position()),
                     "version %d has created a column family, but the store is at position %d",
                     created,
@@ -114,7 +114,7 @@ final class StateWriter {
         programs.setRestoredVersion(meta.numbering().restoredVersion());
         setTimeOffset(StateRecords.timeOffset(view));
         publishedOffset = timeOffset;
-        Invariant.check(
+        StateInvariant.check(
                 meta.hasPrograms() == !programs.used().isEmpty(),
                 "the metadata of the state disagrees with its %d records of programs",
                 programs.used().size());
@@ -297,7 +297,7 @@ final class StateWriter {
     private void store(Changes changes) {
         List<KvOutcome> outcomes = size.apply(changes.operations());
         writtenBytes.addAndGet(changes.heldBytes());
-        Invariant.check(
+        StateInvariant.check(
                 outcomes.size() == changes.operations().size(),
                 "the store returns %d outcomes for %d operations",
                 outcomes.size(),
@@ -314,7 +314,7 @@ final class StateWriter {
 
     private void checkStoredPosition(long expected) {
         long stored = store.appliedPosition();
-        Invariant.check(
+        StateInvariant.check(
                 stored == expected, "the store is at position %d instead of %d", stored, expected);
     }
 

@@ -35,12 +35,12 @@ final class Tables {
 
     private void track(String table, Optional<Bytes> stored) {
         TableSummary summary = TableSummary.decode(stored);
-        Invariant.check(
+        StateInvariant.check(
                 0 <= summary.withDeadline() && summary.withDeadline() <= summary.size(),
                 "a table of %d keys counts %d with a deadline",
                 summary.size(),
                 summary.withDeadline());
-        Invariant.check(
+        StateInvariant.check(
                 (summary.withDeadline() == 0) == (summary.nextDeadline() == Keyspace.NEVER),
                 "a table with %d deadlines has the next one at %d",
                 summary.withDeadline(),

@@ -8,7 +8,7 @@ import io.quorate.kv.KvOperation;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.Transaction;
-import io.quorate.kv.state.HistoryRecord.WrittenKey;
+import io.quorate.kv.state.VersionRecord.WrittenKey;
 import io.quorate.kv.state.WriteSet.QualifiedKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -107,7 +107,7 @@ final class Transactions {
 
         private KvOutcome familyWritten(String name) {
             List<KeyRange> all = List.of(KeyRange.all(name));
-            history.add(version, new HistoryRecord(List.of(), all, 0), List.of(), changes);
+            history.add(version, new VersionRecord(List.of(), all, 0), List.of(), changes);
             return new KvOutcome.Done(version);
         }
     }
@@ -125,7 +125,7 @@ final class Transactions {
             keys.add(written);
             imageBytes += set(written, entry.getValue(), images, changes);
         }
-        history.add(version, new HistoryRecord(keys, writeConflicts, imageBytes), images, changes);
+        history.add(version, new VersionRecord(keys, writeConflicts, imageBytes), images, changes);
         return new KvOutcome.Done(version);
     }
 
@@ -142,7 +142,7 @@ final class Transactions {
      * the history.
      */
     void write(long version, Draft draft, Changes changes) {
-        Invariant.check(draft.isWritable(), "version %d stores the draft of a query", version);
+        StateInvariant.check(draft.isWritable(), "version %d stores the draft of a query", version);
         tables.write(draft, changes);
         Map<QualifiedKey, Optional<Bytes>> values = new LinkedHashMap<>();
         draft.families()
@@ -267,7 +267,7 @@ final class Transactions {
                     checked == null
                             ? history.newestIn(range, readVersion)
                             : newestInUnchecked(range, readVersion, checked);
-            Invariant.check(
+            StateInvariant.check(
                     newest < version,
                     "the transaction of version %d sees a write of version %d",
                     version,

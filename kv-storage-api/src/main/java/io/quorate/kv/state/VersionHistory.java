@@ -93,7 +93,7 @@ final class VersionHistory {
     /** The number of written keys and ranges that are kept for conflict checks. */
     int writes() {
         int count = ranges.size();
-        for (Segment segment : window.segmentsAbove(oldest)) {
+        for (WindowSegment segment : window.segmentsAbove(oldest)) {
             count += segment.size() - segment.firstAbove(oldest);
         }
         return count;
@@ -119,21 +119,21 @@ final class VersionHistory {
         upgraded = meta.common().isUpgraded();
         numbering = meta.common().numbering();
         long newest = numbering.versionAt(view.position());
-        Invariant.check(
+        StateInvariant.check(
                 oldest <= newest,
                 "the oldest readable version %d is above the stored position %d",
                 oldest,
                 newest);
-        Invariant.check(
+        StateInvariant.check(
                 !meta.hasDeferred() || defersWrites(),
                 "the state has deferred writes since version %d, but its store does not defer writes",
                 meta.firstDeferred());
-        Invariant.check(
+        StateInvariant.check(
                 meta.deletedThrough() <= oldest,
                 "the stored history begins above version %d, but version %d is readable",
                 meta.deletedThrough(),
                 oldest);
-        Invariant.check(
+        StateInvariant.check(
                 meta.firstDeferred() <= meta.newestPacked(),
                 "writes are deferred since version %d, but the packs end at version %d",
                 meta.firstDeferred(),
@@ -159,12 +159,12 @@ final class VersionHistory {
         HistoryCursor stored = new HistoryCursor(view, meta.deletedThrough());
         while (stored.next()) {
             long version = stored.version();
-            Invariant.check(
+            StateInvariant.check(
                     version <= numbering.versionAt(view.position()),
                     "the store has the history of version %d, but is at position %d",
                     version,
                     view.position());
-            HistoryRecord record = stored.record();
+            VersionRecord record = stored.record();
             writer.load(stored, record);
             if (version > oldest) {
                 keep(version, record);
@@ -176,7 +176,7 @@ final class VersionHistory {
         return loaded;
     }
 
-    private void keep(long version, HistoryRecord record) {
+    private void keep(long version, VersionRecord record) {
         for (KeyRange range : record.ranges()) {
             ranges.add(range, version);
         }
@@ -189,8 +189,8 @@ final class VersionHistory {
      * @param images the old or new value of each written key, as described at {@link
      *     HistoryPack.Version}
      */
-    void add(long version, HistoryRecord record, List<Bytes> images, Changes changes) {
-        Invariant.check(
+    void add(long version, VersionRecord record, List<Bytes> images, Changes changes) {
+        StateInvariant.check(
                 version > oldest,
                 "version %d is added, but only those above %d are kept",
                 version,
@@ -208,7 +208,7 @@ final class VersionHistory {
      * readVersion}.
      */
     long newestIn(KeyRange range, long readVersion) {
-        Invariant.check(
+        StateInvariant.check(
                 readVersion >= oldest,
                 "conflicts since version %d are checked, but the history begins above %d",
                 readVersion,
@@ -237,7 +237,8 @@ final class VersionHistory {
      * Resumes a suspended state, which has no history. No earlier version can be read afterwards.
      */
     void resume(Numbering resumed) {
-        Invariant.check(size() == 0, "a suspended state has %d versions in its history", size());
+        StateInvariant.check(
+                size() == 0, "a suspended state has %d versions in its history", size());
         numbering = resumed;
         oldest = resumed.restoredVersion() - 1;
     }
@@ -247,7 +248,7 @@ final class VersionHistory {
      * that is too old to be read.
      */
     void advance(long version, Changes changes) {
-        Invariant.check(
+        StateInvariant.check(
                 version > oldest,
                 "version %d is applied, but the oldest readable one is %d",
                 version,
@@ -319,7 +320,7 @@ final class VersionHistory {
      * the history to their column families.
      */
     void finish(long nowMillis, boolean hasPrograms, Changes changes) {
-        Invariant.check(
+        StateInvariant.check(
                 !upgraded || expired.isEmpty(),
                 "an upgraded state still stores %d expired versions",
                 expired.size());

@@ -27,12 +27,12 @@ final class Window {
     static final Window EMPTY = above(0);
 
     /** The segments, the oldest first. */
-    private final List<Segment> segments;
+    private final List<WindowSegment> segments;
 
     private final long droppedThrough;
     private final IntFunction<Region> memory;
 
-    private Window(List<Segment> segments, long droppedThrough, IntFunction<Region> memory) {
+    private Window(List<WindowSegment> segments, long droppedThrough, IntFunction<Region> memory) {
         this.memory = memory;
         this.segments = segments;
         this.droppedThrough = droppedThrough;
@@ -71,13 +71,13 @@ final class Window {
      * @param images for each written key, its new value if the writes are deferred, or else its old
      *     value; ignored for {@link Write.Kind#UNPACKED}
      */
-    Window add(long version, HistoryRecord record, Write.Kind kind, List<Bytes> images) {
-        Invariant.check(
+    Window add(long version, VersionRecord record, Write.Kind kind, List<Bytes> images) {
+        StateInvariant.check(
                 version > lastVersion(),
                 "version %d is added to a window that ends at %d",
                 version,
                 lastVersion());
-        Invariant.check(
+        StateInvariant.check(
                 kind == Write.Kind.UNPACKED || images.size() == record.keys().size(),
                 "%d keys come with %d images",
                 record.keys().size(),
@@ -101,18 +101,18 @@ final class Window {
     }
 
     private Window add(
-            long version, HistoryRecord.WrittenKey written, Write.Kind kind, Bytes image) {
+            long version, VersionRecord.WrittenKey written, Write.Kind kind, Bytes image) {
         int bytes = written.key().size() + image.size();
-        Segment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
-        Segment target =
+        WindowSegment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
+        WindowSegment target =
                 last == null
-                        ? Segment.first(bytes, memory)
+                        ? WindowSegment.first(bytes, memory)
                         : last.hasCapacityFor(bytes) ? last : last.next(bytes);
         target.add(version, written.incarnation(), written.key(), kind, image);
         if (target == last) {
             return this;
         }
-        List<Segment> longer = new ArrayList<>(segments);
+        List<WindowSegment> longer = new ArrayList<>(segments);
         longer.add(target);
         return new Window(longer, droppedThrough, memory);
     }
@@ -123,7 +123,7 @@ final class Window {
      * writes.
      */
     Window dropThrough(long version) {
-        Invariant.check(
+        StateInvariant.check(
                 version >= droppedThrough,
                 "the window cannot move back to version %d from %d",
                 version,
@@ -145,12 +145,12 @@ final class Window {
     void releaseFor(Window next) {
         segments.stream()
                 .takeWhile(each -> !next.segments.contains(each))
-                .forEach(Segment::release);
+                .forEach(WindowSegment::release);
     }
 
     /** Whether the writes above a version can be read without a disk. */
     boolean isResidentAbove(long version) {
-        return segmentsAbove(version).stream().allMatch(Segment::isResident);
+        return segmentsAbove(version).stream().allMatch(WindowSegment::isResident);
     }
 
     long droppedThrough() {
@@ -158,7 +158,7 @@ final class Window {
     }
 
     /** The segments with a write above a version, the oldest first. */
-    List<Segment> segmentsAbove(long version) {
+    List<WindowSegment> segmentsAbove(long version) {
         int first = segments.size();
         while (first > 0 && segments.get(first - 1).lastVersion() > version) {
             first--;
@@ -173,17 +173,17 @@ final class Window {
 
     /** The newest write of a key up to a version; null if there is none. */
     @Nullable Write newestThrough(long version, long incarnation, Bytes key) {
-        int hash = Segment.hash(incarnation, key);
+        int hash = WindowSegment.hash(incarnation, key);
         for (int i = segments.size() - 1; i >= 0; i--) {
-            Segment segment = segments.get(i);
+            WindowSegment segment = segments.get(i);
             int index =
                     segment.version(0) > version
-                            ? Segment.NONE
+                            ? WindowSegment.NONE
                             : segment.newest(hash, incarnation, key);
-            while (index != Segment.NONE && segment.version(index) > version) {
+            while (index != WindowSegment.NONE && segment.version(index) > version) {
                 index = segment.previous(index);
             }
-            if (index != Segment.NONE) {
+            if (index != WindowSegment.NONE) {
                 return new Write(segment, index);
             }
         }
@@ -206,12 +206,13 @@ final class Window {
      * whose before-image is stored in a {@link HistoryPack}; null if there is none.
      */
     @Nullable Write firstPacked(long above, long through, long incarnation, Bytes key) {
-        int hash = Segment.hash(incarnation, key);
-        for (Segment segment : through > above ? segmentsAbove(above) : List.<Segment>of()) {
-            int first = Segment.NONE;
+        int hash = WindowSegment.hash(incarnation, key);
+        for (WindowSegment segment :
+                through > above ? segmentsAbove(above) : List.<WindowSegment>of()) {
+            int first = WindowSegment.NONE;
             int index = segment.newest(hash, incarnation, key);
             for (;
-                    index != Segment.NONE && segment.version(index) > above;
+                    index != WindowSegment.NONE && segment.version(index) > above;
                     index = segment.previous(index)) {
                 if (segment.version(index) <= through
                         && segment.kind(index) == Write.Kind.PACKED
@@ -219,7 +220,7 @@ final class Window {
                     first = index;
                 }
             }
-            if (first != Segment.NONE) {
+            if (first != WindowSegment.NONE) {
                 return new Write(segment, first);
             }
         }
@@ -228,12 +229,12 @@ final class Window {
 
     /** All writes of a key, the oldest first. */
     List<Write> writes(long incarnation, Bytes key) {
-        int hash = Segment.hash(incarnation, key);
+        int hash = WindowSegment.hash(incarnation, key);
         List<Write> writes = new ArrayList<>();
         for (int i = segments.size() - 1; i >= 0; i--) {
-            Segment segment = segments.get(i);
+            WindowSegment segment = segments.get(i);
             for (int index = segment.newest(hash, incarnation, key);
-                    index != Segment.NONE;
+                    index != WindowSegment.NONE;
                     index = segment.previous(index)) {
                 writes.add(new Write(segment, index));
             }
@@ -244,7 +245,7 @@ final class Window {
 
     /** Visits the writes above a version in their order, while the visitor returns true. */
     void forEachAbove(long version, Predicate<Write> visitor) {
-        for (Segment segment : segmentsAbove(version)) {
+        for (WindowSegment segment : segmentsAbove(version)) {
             int size = segment.size();
             for (int index = segment.firstAbove(version); index < size; index++) {
                 if (!visitor.test(new Write(segment, index))) {

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates in order over the distinct keys of a range that were written in any of the given {@link
- * Segment}s of the history.
+ * WindowSegment}s of the history.
  */
 final class WindowKeys {
 
     /** The remaining keys of one segment. */
     private static final class Run {
-        private final Segment segment;
+        private final WindowSegment segment;
         private final int[] sorted;
         private final int step;
         private int at;
@@ -26,7 +26,7 @@ final class WindowKeys {
          * Covers the sorted keys at the indexes [{@code low}, {@code high}), which must not be
          * empty.
          */
-        Run(Segment segment, int[] sorted, int low, int high, boolean reverse) {
+        Run(WindowSegment segment, int[] sorted, int low, int high, boolean reverse) {
             this.segment = segment;
             this.sorted = sorted;
             this.step = reverse ? -1 : 1;
@@ -47,10 +47,10 @@ final class WindowKeys {
     private final Comparator<Bytes> order;
     private final PriorityQueue<Run> runs;
 
-    WindowKeys(List<Segment> segments, long incarnation, KeyRange range, boolean reverse) {
+    WindowKeys(List<WindowSegment> segments, long incarnation, KeyRange range, boolean reverse) {
         order = reverse ? Comparator.reverseOrder() : Comparator.naturalOrder();
         runs = new PriorityQueue<>((one, other) -> order.compare(one.key, other.key));
-        for (Segment segment : segments) {
+        for (WindowSegment segment : segments) {
             int[] sorted = segment.sortedKeys();
             int low = KeyOrder.search(segment, sorted, incarnation, range.begin());
             int high =

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 
 /** One write of a key, in the {@link Window}. */
-record Write(Segment segment, int index) {
+record Write(WindowSegment segment, int index) {
 
     /** Where the new and the old value of the key are stored. */
     enum Kind {
@@ -57,7 +57,7 @@ record Write(Segment segment, int index) {
 
     /** The new value of a {@link Kind#DEFERRED} write, as a copy that the caller may keep. */
     Optional<Bytes> value() {
-        Invariant.check(
+        StateInvariant.check(
                 isDeferred(), "the window does not hold the new value of version %d", version());
         return Layout.valueOf(image()).map(shared -> Bytes.wrap(shared.toByteArray()));
     }

@@ -34,7 +34,7 @@ final class WrittenRanges {
         if (range.isEmpty()) {
             return;
         }
-        Invariant.check(
+        StateInvariant.check(
                 version > NEVER && (byAge.isEmpty() || byAge.getLast().version() <= version),
                 "a range of version %d is added out of order",
                 version);

@@ -46,7 +46,7 @@ class StoredRecordsTest {
     }
 
     @Provide
-    Arbitrary<HistoryRecord> records() {
+    Arbitrary<VersionRecord> records() {
         Arbitrary<String> families = Arbitraries.of("default", "a", "x".repeat(64));
         Arbitrary<KeyRange> ranges =
                 Combinators.combine(families, bytes(), bytes().optional())
@@ -55,19 +55,19 @@ class StoredRecordsTest {
                                         new KeyRange(family, begin, more.map(begin::concat)));
         return Combinators.combine(
                         Combinators.combine(families, numbers(), bytes())
-                                .as(HistoryRecord.WrittenKey::new)
+                                .as(VersionRecord.WrittenKey::new)
                                 .list()
                                 .ofMaxSize(3),
                         ranges.list().ofMaxSize(3),
                         numbers())
-                .as(HistoryRecord::new);
+                .as(VersionRecord::new);
     }
 
     @Provide
     Arbitrary<List<HistoryPack.Version>> packs() {
         return Combinators.combine(
                         Arbitraries.longs().between(1, 20),
-                        records().map(HistoryRecord::encode),
+                        records().map(VersionRecord::encode),
                         bytes().list().ofMaxSize(3))
                 .as(HistoryPack.Version::new)
                 .list()
@@ -88,20 +88,20 @@ class StoredRecordsTest {
     }
 
     @Property(seed = SEED)
-    void historyRecordSurvivesARoundTripAndIsNoPack(@ForAll("records") HistoryRecord record) {
-        assertThat(HistoryRecord.decode(record.encode())).isEqualTo(record);
+    void historyRecordSurvivesARoundTripAndIsNoPack(@ForAll("records") VersionRecord record) {
+        assertThat(VersionRecord.decode(record.encode())).isEqualTo(record);
         assertThat(HistoryPack.isPack(record.encode())).isFalse();
     }
 
     @Property(seed = SEED, tries = 30)
-    void damagedHistoryRecordIsAnotherOneOrAnIoError(@ForAll("records") HistoryRecord record) {
+    void damagedHistoryRecordIsAnotherOneOrAnIoError(@ForAll("records") VersionRecord record) {
         Bytes encoded = record.encode();
         for (int size = 0; size < encoded.size(); size++) {
             Bytes cut = encoded.slice(0, size);
-            assertThatThrownBy(() -> HistoryRecord.decode(cut))
+            assertThatThrownBy(() -> VersionRecord.decode(cut))
                     .isInstanceOf(UncheckedIOException.class);
         }
-        assertDecodedOrIoError(encoded, HistoryRecord::decode);
+        assertDecodedOrIoError(encoded, VersionRecord::decode);
     }
 
     @Property(seed = SEED)

@@ -41,10 +41,10 @@ class WindowTest {
                             key(),
                             Layout.number(made.size()).concat(Bytes.wrap(new byte[imageBytes])));
             made.add(write);
-            HistoryRecord record =
-                    new HistoryRecord(
+            VersionRecord record =
+                    new VersionRecord(
                             List.of(
-                                    new HistoryRecord.WrittenKey(
+                                    new VersionRecord.WrittenKey(
                                             "any", write.incarnation(), write.key())),
                             List.of(),
                             0);

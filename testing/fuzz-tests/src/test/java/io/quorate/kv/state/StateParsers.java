@@ -40,9 +40,9 @@ public final class StateParsers {
     private static final Programs PROGRAMS = Programs.of(new Echo());
     private static final KvCommand.Run ECHO =
             new KvCommand.Run(new ProgramId("echo", 1), List.of(KEY), KvLimits.DEFAULT, List.of());
-    private static final HistoryRecord RECORD =
-            new HistoryRecord(
-                    List.of(new HistoryRecord.WrittenKey("f", 1, KEY)),
+    private static final VersionRecord RECORD =
+            new VersionRecord(
+                    List.of(new VersionRecord.WrittenKey("f", 1, KEY)),
                     List.of(KeyRange.point("f", KEY), KeyRange.all("f")),
                     5);
 
@@ -163,7 +163,7 @@ public final class StateParsers {
 
     /** Its encoder takes only ASCII names, so a record is not written again. */
     public static Parser historyRecords() {
-        return Parser.of(() -> List.of(RECORD.encode()), HistoryRecord::decode)
+        return Parser.of(() -> List.of(RECORD.encode()), VersionRecord::decode)
                 .refusingWith(UncheckedIOException.class);
     }
 

@@ -15,7 +15,7 @@ class SegmentRaceTest {
 
     @RaceTest({
         @Planted(
-                in = Segment.class,
+                in = WindowSegment.class,
                 right = "data.put(begin, key);",
                 wrong = "size.setRelease(index + 1); data.put(begin, key);"),
         @Planted(
@@ -27,7 +27,7 @@ class SegmentRaceTest {
         explore(
                 100,
                 () -> {
-                    Segment segment = Segment.first(0, HeapRegion::new);
+                    WindowSegment segment = WindowSegment.first(0, HeapRegion::new);
                     segment.add(1, 0, B, Write.Kind.DEFERRED, B);
                     concurrently(
                             () -> {
@@ -42,10 +42,10 @@ class SegmentRaceTest {
                 });
     }
 
-    private static void read(Segment segment) {
+    private static void read(WindowSegment segment) {
         int size = segment.size();
         check(segment.version(size - 1) == size, "a counted write is complete");
-        int newest = segment.newest(Segment.hash(0, B), 0, B);
+        int newest = segment.newest(WindowSegment.hash(0, B), 0, B);
         check(newest == 2 || (newest == 0 && size < 3), "the newest write is found");
         check(
                 segment.image(newest).equals(B) && segment.version(newest) == newest + 1,

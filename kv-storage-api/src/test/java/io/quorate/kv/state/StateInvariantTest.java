@@ -26,14 +26,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Each check of the state fires when its rule is broken. */
-class InvariantTest {
+class StateInvariantTest {
 
     private static final String MAIN = KvStore.DEFAULT_COLUMN_FAMILY;
     private static final Bytes KEY = Bytes.utf8("k");
     private static final Bytes IMAGE = Layout.image(Optional.of(KEY));
     private static final List<Bytes> IMAGES = List.of(IMAGE);
-    private static final HistoryRecord RECORD =
-            new HistoryRecord(List.of(new HistoryRecord.WrittenKey(MAIN, 0, KEY)), List.of(), 2);
+    private static final VersionRecord RECORD =
+            new VersionRecord(List.of(new VersionRecord.WrittenKey(MAIN, 0, KEY)), List.of(), 2);
     private static final Meta UPGRADED = new Meta(0, 0, false, true, NEVER_RESTORED);
 
     private final KvStore store = MemoryStores.open();
@@ -56,7 +56,7 @@ class InvariantTest {
 
     @Test
     void segment() {
-        Segment segment = Segment.first(0, HeapRegion::new);
+        WindowSegment segment = WindowSegment.first(0, HeapRegion::new);
         segment.add(5, 0, KEY, Write.Kind.PACKED, IMAGE);
         assertViolates(
                 "is full",

@@ -10,9 +10,9 @@ import java.util.Locale;
  * <p>Code that a program calls must not use them, since an exception there becomes the outcome of
  * the call.
  */
-final class Invariant {
+final class StateInvariant {
 
-    private Invariant() {}
+    private StateInvariant() {}
 
     /**
      * Throws an {@link IllegalStateException} that describes the violation unless {@code holds}.

@@ -16,7 +16,7 @@ import java.util.function.IntFunction;
  * <p>One thread appends, and any thread reads without a lock: an appended write never changes, and
  * it becomes visible through {@link #slots} and {@link #size} only after all its data is in place.
  */
-final class Segment {
+final class WindowSegment {
 
     static final int NONE = -1;
 
@@ -78,7 +78,7 @@ final class Segment {
     private long firstVersion;
     private final AtomicLong lastVersion = new AtomicLong();
 
-    private Segment(int writes, int bytes, IntFunction<Region> memory) {
+    private WindowSegment(int writes, int bytes, IntFunction<Region> memory) {
         this.memory = memory;
         writesMax = writes;
         bytesMax = bytes;
@@ -88,18 +88,18 @@ final class Segment {
     }
 
     /** A small segment, with capacity for a write of this size. */
-    static Segment first(int bytes, IntFunction<Region> memory) {
-        return new Segment(WRITES_MIN, Math.max(bytes, BYTES_MIN), memory);
+    static WindowSegment first(int bytes, IntFunction<Region> memory) {
+        return new WindowSegment(WRITES_MIN, Math.max(bytes, BYTES_MIN), memory);
     }
 
     /**
      * Creates the next segment. It is sized for writes like those in this segment, and has room for
      * at least one write of {@code bytes} bytes.
      */
-    Segment next(int bytes) {
+    WindowSegment next(int bytes) {
         int writes = Math.min(WRITES_MAX, Math.max(WRITES_MIN, 4 * size()));
         long average = 1 + ((long) begin(size()) + bytes) / (size() + 1);
-        return new Segment(
+        return new WindowSegment(
                 writes, (int) Math.max(bytes, Math.min(BYTES_MAX, writes * average)), memory);
     }
 
@@ -120,15 +120,15 @@ final class Segment {
     void add(long version, long incarnation, Bytes key, Write.Kind kind, Bytes image) {
         int index = size();
         int begin = begin(index);
-        Invariant.check(
+        StateInvariant.check(
                 hasCapacityFor(key.size() + image.size()),
                 "a segment with %d writes is full",
                 index);
-        Invariant.check(
+        StateInvariant.check(
                 index == 0 || lastVersion() <= version,
                 "a write of version %d follows a newer one",
                 version);
-        Invariant.check(
+        StateInvariant.check(
                 kind != Write.Kind.DEFERRED || !image.isEmpty(),
                 "a deferred write of version %d has no value",
                 version);
@@ -151,7 +151,7 @@ final class Segment {
         int at = hash & (slots.length() - 1);
         int previous = newest(hash, incarnation, key);
         rows.putInt(index * ROW_BYTES + PREVIOUS, previous);
-        Invariant.check(
+        StateInvariant.check(
                 previous == NONE || version(previous) < version,
                 "version %d writes a key twice",
                 version);

@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
  * @param imageBytes the size of the before-images (the replaced values); after the {@link
  *     VersionedStore#UPGRADE}, a put counts the size of its new value instead
  */
-record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageBytes) {
+record VersionRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageBytes) {
 
     /** The approximate heap size of a written key or range, excluding its bytes. */
     private static final int OVERHEAD_BYTES = 128;
@@ -33,7 +33,7 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
      */
     record WrittenKey(String columnFamily, long incarnation, Bytes key) {}
 
-    HistoryRecord {
+    VersionRecord {
         keys = List.copyOf(keys);
         ranges = List.copyOf(ranges);
     }
@@ -116,7 +116,7 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
      * Decodes the bytes of {@link #encode}. Throws an {@link UncheckedIOException} if they are
      * damaged.
      */
-    static HistoryRecord decode(Bytes record) {
+    static VersionRecord decode(Bytes record) {
         ByteBuffer in = record.asByteBuffer();
         try {
             long imageBytes = in.getLong();
@@ -132,7 +132,7 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
                 Bytes end = read(in);
                 ranges.add(new KeyRange(family, begin, ends ? Optional.of(end) : Optional.empty()));
             }
-            return new HistoryRecord(keys, ranges, imageBytes);
+            return new VersionRecord(keys, ranges, imageBytes);
         } catch (BufferUnderflowException | KvException e) {
             throw damaged(e);
         }
