@@ -7,10 +7,10 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksIterator;
 
 /**
- * What a query reads: a database, overlaid with the {@link Backlog} of writes that wait for disk
- * space, if there is one.
+ * What a query reads: a database, overlaid with the {@link WriteBacklog} of writes that wait for
+ * disk space, if there is one.
  */
-record Contents(NativeDatabase db, @Nullable Backlog backlog) {
+record Contents(NativeDatabase db, @Nullable WriteBacklog backlog) {
 
     byte @Nullable [] get(ColumnFamilyHandle family, byte[] key) throws IOException {
         if (backlog == null) {

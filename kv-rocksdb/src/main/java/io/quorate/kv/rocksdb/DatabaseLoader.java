@@ -61,18 +61,18 @@ final class DatabaseLoader implements KvContents.Visitor, AutoCloseable {
     }
 
     /** Makes the data durable as the state at {@code position}. */
-    Database finish(long position) throws IOException {
+    RocksDatabase finish(long position) throws IOException {
         ingest();
-        Batch batch = new Batch();
-        Catalog.putFormat(batch);
-        Catalog.putPosition(batch, position);
-        families.values().forEach(family -> Catalog.putFamily(batch, family));
+        EncodedBatch batch = new EncodedBatch();
+        DatabaseMetadata.putFormat(batch);
+        DatabaseMetadata.putPosition(batch, position);
+        families.values().forEach(family -> DatabaseMetadata.putFamily(batch, family));
         if (tuning.logged()) {
             WriteTrail.begin(batch, position);
         }
         db.writeUnlogged(batch);
         db.flush(List.of(db.system()));
-        Database database = Database.of(db, tuning, families, position);
+        RocksDatabase database = RocksDatabase.of(db, tuning, families, position);
         finished = true;
         return database;
     }

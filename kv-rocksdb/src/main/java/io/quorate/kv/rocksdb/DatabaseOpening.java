@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.rocksdb.ColumnFamilyHandle;
 
-/** Opens an existing database, and checks its families against its {@link Catalog}. */
+/** Opens an existing database, and checks its families against its {@link DatabaseMetadata}. */
 final class DatabaseOpening {
 
     private final NativeDatabase db;
     private final RocksTuning tuning;
 
     /**
-     * The RocksDB column families that the store's {@link Catalog} does not list, keyed by their
-     * names in RocksDB.
+     * The RocksDB column families that the store's {@link DatabaseMetadata} does not list, keyed by
+     * their names in RocksDB.
      */
     private final Map<String, ColumnFamilyHandle> unclaimed;
 
@@ -26,7 +26,7 @@ final class DatabaseOpening {
     }
 
     /** Opens a database as the last process left it. */
-    static Database writable(Path directory, RocksTuning tuning) throws IOException {
+    static RocksDatabase writable(Path directory, RocksTuning tuning) throws IOException {
         ManifestMark.check(directory);
         NativeDatabase db = NativeDatabase.open(directory, tuning);
         if (tuning.logged()) {
@@ -36,18 +36,18 @@ final class DatabaseOpening {
     }
 
     /** Opens a database without changing its files. */
-    static Database readOnly(Path directory, RocksTuning tuning) throws IOException {
+    static RocksDatabase readOnly(Path directory, RocksTuning tuning) throws IOException {
         ManifestMark.check(directory);
         return new DatabaseOpening(NativeDatabase.openReadOnly(directory, tuning), tuning)
                 .open(false);
     }
 
-    private Database open(boolean writes) throws IOException {
+    private RocksDatabase open(boolean writes) throws IOException {
         try {
-            Catalog catalog = Catalog.read(db);
+            DatabaseMetadata catalog = DatabaseMetadata.read(db);
             TreeMap<String, Family> families = claim(catalog);
             requireOwnFamilies();
-            Database database = Database.of(db, tuning, families, catalog.position());
+            RocksDatabase database = RocksDatabase.of(db, tuning, families, catalog.position());
             if (!writes || !db.hasSpaceForFamilies()) {
                 adoptEmptyFamilies(database.pool());
             }
@@ -64,7 +64,7 @@ final class DatabaseOpening {
         }
     }
 
-    private TreeMap<String, Family> claim(Catalog catalog) throws IOException {
+    private TreeMap<String, Family> claim(DatabaseMetadata catalog) throws IOException {
         TreeMap<String, Family> families = new TreeMap<>();
         for (Map.Entry<String, Long> entry : catalog.ids().entrySet()) {
             ColumnFamilyHandle handle = unclaimed.remove(Family.nativeName(entry.getValue()));
@@ -90,10 +90,10 @@ final class DatabaseOpening {
     }
 
     /**
-     * Keeps the empty column families that the {@link Catalog} does not list as spares, for reuse
-     * when a column family is created. A crash has undone their creation, which the node will
-     * replay from its log. The replay can then use the spares, even if the disk is too full for new
-     * families.
+     * Keeps the empty column families that the {@link DatabaseMetadata} does not list as spares,
+     * for reuse when a column family is created. A crash has undone their creation, which the node
+     * will replay from its log. The replay can then use the spares, even if the disk is too full
+     * for new families.
      */
     private void adoptEmptyFamilies(FamilyPool spares) throws IOException {
         for (Map.Entry<String, ColumnFamilyHandle> family : db.found().entrySet()) {

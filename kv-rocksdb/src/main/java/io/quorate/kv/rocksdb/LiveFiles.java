@@ -45,7 +45,7 @@ final class LiveFiles implements AutoCloseable {
      *
      * @return null if the disk is full: the apply thread must not wait for free space
      */
-    static @Nullable LiveFiles flush(Database database) throws IOException {
+    static @Nullable LiveFiles flush(RocksDatabase database) throws IOException {
         long errors = database.rocks().backgroundErrors();
         try {
             database.beginFlush();
@@ -70,7 +70,7 @@ final class LiveFiles implements AutoCloseable {
             db.keepFiles();
             isKept = true;
         }
-        while (Catalog.flushedPosition(db) < position) {
+        while (DatabaseMetadata.flushedPosition(db) < position) {
             if (isCancelled.getAsBoolean() || db.backgroundErrors() > errors) {
                 throw new IOException(
                         "the flush of the database " + db.directory() + " has not finished");
@@ -78,7 +78,9 @@ final class LiveFiles implements AutoCloseable {
             LockSupport.parkNanos(POLL_NANOS);
         }
         List<Checkpoint.Part> files = list();
-        return Catalog.flushedPosition(db) == position ? Optional.of(files) : Optional.empty();
+        return DatabaseMetadata.flushedPosition(db) == position
+                ? Optional.of(files)
+                : Optional.empty();
     }
 
     private List<Checkpoint.Part> list() throws IOException {

@@ -209,7 +209,7 @@ final class NativeDatabase {
     }
 
     /** Writes all of {@code batch} atomically. It is durable on return. */
-    void writeDurably(Batch batch) throws IOException {
+    void writeDurably(EncodedBatch batch) throws IOException {
         try (WriteBatch encoded = new WriteBatch(batch.encode())) {
             db.write(options.durableWrite(), encoded);
         } catch (RocksDBException e) {
@@ -226,7 +226,7 @@ final class NativeDatabase {
      * @throws StoreFullException if RocksDB cannot write its files, or if this would wait while the
      *     database is {@link #abortWaits closing}
      */
-    void writeUnlogged(Batch batch) throws IOException {
+    void writeUnlogged(EncodedBatch batch) throws IOException {
         try (WriteBatch encoded = new WriteBatch(batch.encode())) {
             writeUnlogged(encoded);
         }
@@ -443,7 +443,7 @@ final class NativeDatabase {
         db.releaseSnapshot(snapshot);
     }
 
-    /** RocksDB itself, for reads through a {@link Backlog} and for tests. */
+    /** RocksDB itself, for reads through a {@link WriteBacklog} and for tests. */
     RocksDB rocksDb() {
         return db;
     }

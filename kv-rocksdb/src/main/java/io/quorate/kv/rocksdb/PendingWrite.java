@@ -25,7 +25,7 @@ final class PendingWrite {
         void reserve(int count) throws IOException;
     }
 
-    private final Database database;
+    private final RocksDatabase database;
     private final Reservation reservation;
 
     /** The minimum number of rows for which sorting pays off. */
@@ -43,7 +43,7 @@ final class PendingWrite {
                             ? one.key().compareTo(other.key())
                             : Integer.compare(one.family(), other.family());
 
-    private final Batch batch = new Batch();
+    private final EncodedBatch batch = new EncodedBatch();
     private final List<Row> rows = new ArrayList<>();
     private final List<KvOutcome> outcomes = new ArrayList<>();
     private final List<Family> dropped = new ArrayList<>();
@@ -60,7 +60,7 @@ final class PendingWrite {
     /** The outcome that all successful operations at the current position share. */
     private KvOutcome.Done done = new KvOutcome.Done(0);
 
-    PendingWrite(Database database, Reservation reservation) {
+    PendingWrite(RocksDatabase database, Reservation reservation) {
         this.reservation = reservation;
         this.database = database;
         this.families = database.families();
@@ -133,7 +133,7 @@ final class PendingWrite {
 
     private void createFamily(String name) throws IOException {
         Family family = emptyFamily(name);
-        Catalog.putFamily(batch, family);
+        DatabaseMetadata.putFamily(batch, family);
         changeable().put(name, family);
     }
 
@@ -163,7 +163,7 @@ final class PendingWrite {
         } else {
             dropped.add(family);
         }
-        Catalog.deleteFamily(batch, name);
+        DatabaseMetadata.deleteFamily(batch, name);
         changeable().remove(name);
     }
 
@@ -189,7 +189,7 @@ final class PendingWrite {
      * faster if it is near the previous one. Of several rows for one key, a sorted batch keeps only
      * the last. No operation may be added after this call.
      */
-    Batch batch() {
+    EncodedBatch batch() {
         if (isComplete) {
             return batch;
         }
@@ -207,7 +207,7 @@ final class PendingWrite {
                 batch.add(rows.get(i));
             }
         }
-        Catalog.putPosition(batch, position);
+        DatabaseMetadata.putPosition(batch, position);
         return batch;
     }
 

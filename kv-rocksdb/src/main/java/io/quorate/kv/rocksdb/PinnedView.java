@@ -46,8 +46,8 @@ final class PinnedView implements KvContents, HeldState {
     /**
      * Opens a view of the current state.
      *
-     * @param contents what the view reads; if it includes a {@link Backlog}, the view closes that
-     *     backlog when the view is closed
+     * @param contents what the view reads; if it includes a {@link WriteBacklog}, the view closes
+     *     that backlog when the view is closed
      * @param families in the order of their names
      * @param abortable whether {@link #abort} may interrupt a {@link #forEach}
      */
@@ -168,7 +168,7 @@ final class PinnedView implements KvContents, HeldState {
             if (kept != null) {
                 kept.close();
             }
-            Optional.ofNullable(contents.backlog()).ifPresent(Backlog::close);
+            Optional.ofNullable(contents.backlog()).ifPresent(WriteBacklog::close);
             db.release(snapshot);
             whenClosed.accept(this);
         }

@@ -51,7 +51,7 @@ final class QueryView implements KvView, AutoCloseable {
      * @param position the position that the view reports; it must have been applied before this
      *     call
      */
-    QueryView(Database database, long position) {
+    QueryView(RocksDatabase database, long position) {
         this(
                 database.contents(),
                 database.cache(),

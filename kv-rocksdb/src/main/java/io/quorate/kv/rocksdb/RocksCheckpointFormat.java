@@ -17,7 +17,7 @@ public final class RocksCheckpointFormat implements CheckpointFormat {
 
     /** Reads a database that is open. */
     private interface Reader {
-        void read(Database database) throws IOException;
+        void read(RocksDatabase database) throws IOException;
     }
 
     @Override
@@ -78,7 +78,8 @@ public final class RocksCheckpointFormat implements CheckpointFormat {
         }
     }
 
-    private static void read(long position, Database database, Reader reader) throws IOException {
+    private static void read(long position, RocksDatabase database, Reader reader)
+            throws IOException {
         try {
             if (database.position() != position) {
                 throw new IOException(

@@ -37,7 +37,7 @@ final class RocksKvStore implements KvStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(RocksKvStore.class);
 
-    private final Databases databases;
+    private final OpenDatabases databases;
     private final RocksTuning tuning;
     private final StoreLocks locks;
     private final Writes writes;
@@ -51,7 +51,7 @@ final class RocksKvStore implements KvStore {
      */
     private volatile long position;
 
-    private RocksKvStore(Databases databases, RocksTuning tuning) {
+    private RocksKvStore(OpenDatabases databases, RocksTuning tuning) {
         this.databases = databases;
         this.tuning = tuning;
         this.locks = new StoreLocks(databases.directory().toString(), tuning.logged());
@@ -64,7 +64,7 @@ final class RocksKvStore implements KvStore {
 
     /** Opens the store of a directory, and creates it if there is none. */
     static RocksKvStore open(Path path, RocksTuning tuning) throws IOException {
-        return new RocksKvStore(Databases.open(path, tuning), tuning);
+        return new RocksKvStore(OpenDatabases.open(path, tuning), tuning);
     }
 
     /**
@@ -72,7 +72,8 @@ final class RocksKvStore implements KvStore {
      * other store of this directory may be open at the same time.
      */
     static Optional<KvStore> openReadOnly(Path path, RocksTuning tuning) throws IOException {
-        return Databases.openReadOnly(path, tuning).map(found -> new RocksKvStore(found, tuning));
+        return OpenDatabases.openReadOnly(path, tuning)
+                .map(found -> new RocksKvStore(found, tuning));
     }
 
     @Override
@@ -92,7 +93,7 @@ final class RocksKvStore implements KvStore {
 
     private List<KvOutcome> store(List<PositionedOperation> operations) throws IOException {
         resumeIfPaused();
-        Database current = databases.current();
+        RocksDatabase current = databases.current();
         PendingWrite change = newWrite(current);
         try {
             change.addAll(operations);
@@ -106,7 +107,7 @@ final class RocksKvStore implements KvStore {
         return change.outcomes();
     }
 
-    private PendingWrite newWrite(Database current) {
+    private PendingWrite newWrite(RocksDatabase current) {
         return new PendingWrite(
                 current,
                 count ->
@@ -161,7 +162,7 @@ final class RocksKvStore implements KvStore {
         if (cause == null) {
             return Optional.empty();
         }
-        Database current = databases.current();
+        RocksDatabase current = databases.current();
         boolean mayResume =
                 current.readOnlyCause() == null
                         && Shortage.of(cause).orElse(Shortage.SPACE) == Shortage.SPACE;
@@ -193,7 +194,7 @@ final class RocksKvStore implements KvStore {
     }
 
     private void storeSkippedPosition() throws IOException {
-        Database current = databases.current();
+        RocksDatabase current = databases.current();
         if (position > current.position()) {
             PendingWrite change = newWrite(current);
             change.skipTo(position);
@@ -232,7 +233,8 @@ final class RocksKvStore implements KvStore {
     @Override
     public Optional<HeldState> hold() {
         // The position is read before the view is opened, so the view contains all writes up to
-        // that position. No view is pinned while writes wait for disk space in the Backlog, since
+        // that position. No view is pinned while writes wait for disk space in the WriteBacklog,
+        // since
         // each view would need its own copy of them.
         return locks.read(
                 () ->
@@ -317,7 +319,7 @@ final class RocksKvStore implements KvStore {
         if (pause != null) {
             return new FailedSnapshot(position, pause);
         }
-        Database current = databases.current();
+        RocksDatabase current = databases.current();
         LiveFiles files =
                 tuning.takesCheckpoint(database().storedBytes(), database().freeBytes())
                         ? LiveFiles.flush(current)
@@ -333,11 +335,11 @@ final class RocksKvStore implements KvStore {
      *
      * @param flushed a database that is known to be flushed that far, or null
      */
-    void makeDurable(long snapshotPosition, @Nullable Database flushed) throws IOException {
+    void makeDurable(long snapshotPosition, @Nullable RocksDatabase flushed) throws IOException {
         locks.withFixedFamilies(
                 () -> {
                     locks.requireOpen();
-                    Database current = databases.current();
+                    RocksDatabase current = databases.current();
                     if (flushed == current) {
                         current.flushed(snapshotPosition);
                     }
@@ -351,7 +353,7 @@ final class RocksKvStore implements KvStore {
         locks.withoutOtherWrites(
                 () -> {
                     locks.requireWritable();
-                    Databases.Numbered restored = load(newPosition, in);
+                    OpenDatabases.Numbered restored = load(newPosition, in);
                     return locks.exclusively(
                             () -> {
                                 position = newPosition;
@@ -361,7 +363,7 @@ final class RocksKvStore implements KvStore {
                 });
     }
 
-    private Databases.Numbered load(long newPosition, InputStream in) throws IOException {
+    private OpenDatabases.Numbered load(long newPosition, InputStream in) throws IOException {
         try {
             return databases.buildNext(newPosition, in);
         } catch (IOException e) {
@@ -416,7 +418,7 @@ final class RocksKvStore implements KvStore {
             if (!locks.hasFailed() && databases.current().readOnlyCause() == null) {
                 resumeIfPaused();
                 storeSkippedPosition();
-                Database current = databases.current();
+                RocksDatabase current = databases.current();
                 current.flushThrough(current.position());
             }
         } catch (StoreFullException e) {

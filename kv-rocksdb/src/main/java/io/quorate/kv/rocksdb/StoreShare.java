@@ -27,7 +27,7 @@ final class StoreShare {
     /** The limit of open files that was last set, and the database that has it. */
     private volatile int files;
 
-    private @Nullable Database limited;
+    private @Nullable RocksDatabase limited;
     private long checkedPosition = -1;
     private int checksWithoutWrite;
     private int checksWithoutRead;
@@ -59,7 +59,7 @@ final class StoreShare {
     }
 
     /** Called about once a second, under the lock for queries. */
-    synchronized void check(Database database) throws IOException {
+    synchronized void check(RocksDatabase database) throws IOException {
         fitRowCache(database.cache());
         checksWithoutWrite = database.position() == checkedPosition ? checksWithoutWrite + 1 : 0;
         checkedPosition = database.position();
@@ -98,7 +98,7 @@ final class StoreShare {
     }
 
     /** Called after some writes. The caller holds the lock that fixes the families. */
-    void tidy(Database database) throws IOException {
+    void tidy(RocksDatabase database) throws IOException {
         if (isFlushDue.getAndSet(false)) {
             database.flush();
         }

@@ -35,7 +35,7 @@ final class StoreUpkeep {
 
     private static final int CHECKS_MAX = 30;
 
-    private final Databases databases;
+    private final OpenDatabases databases;
     private final StoreLocks locks;
     private final StoreShare share;
 
@@ -65,7 +65,7 @@ final class StoreUpkeep {
      */
     private volatile boolean wantsSpares;
 
-    StoreUpkeep(Databases databases, StoreLocks locks, RocksTuning tuning) {
+    StoreUpkeep(OpenDatabases databases, StoreLocks locks, RocksTuning tuning) {
         this.databases = databases;
         this.locks = locks;
         this.share = new StoreShare(tuning, () -> thread.execute(this::run));
@@ -86,7 +86,7 @@ final class StoreUpkeep {
      * one, or if dropped families have waited for long, however few they are.
      */
     void check() throws IOException {
-        Database current = databases.current();
+        RocksDatabase current = databases.current();
         share.check(current);
         int checks =
                 checksWithDropped.updateAndGet(
@@ -101,7 +101,7 @@ final class StoreUpkeep {
         return locks.withFixedFamilies(
                 () -> {
                     locks.requireOpen();
-                    Database current = databases.current();
+                    RocksDatabase current = databases.current();
                     if (!current.isWritable() || !current.rocks().hasSpaceForFamilies()) {
                         return false;
                     }
@@ -118,7 +118,7 @@ final class StoreUpkeep {
         try {
             locks.withFixedFamilies(
                     () -> {
-                        Database current = databases.current();
+                        RocksDatabase current = databases.current();
                         if (!current.rocks().isClosing() && current.isWritable()) {
                             tidy(current);
                         }
@@ -131,7 +131,7 @@ final class StoreUpkeep {
         }
     }
 
-    private void tidy(Database database) throws IOException {
+    private void tidy(RocksDatabase database) throws IOException {
         database.compactions().rescale(database.handles());
         share.tidy(database);
         List<Family> dropped = database.removableFamilies();
@@ -147,7 +147,7 @@ final class StoreUpkeep {
         }
     }
 
-    private static long bytesOf(Database database, List<Family> families) throws IOException {
+    private static long bytesOf(RocksDatabase database, List<Family> families) throws IOException {
         long bytes = 0;
         for (Family family : families) {
             bytes += FamilyLoad.of(database.rocks(), family.handle()).bytes();

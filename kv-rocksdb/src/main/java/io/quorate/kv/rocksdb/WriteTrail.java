@@ -104,7 +104,7 @@ final class WriteTrail implements AutoCloseable {
      * Adds the key {@code trail/POSITION}, which marks the latest write, to the batch of a new
      * database's first write.
      */
-    static void begin(Batch batch, long position) {
+    static void begin(EncodedBatch batch, long position) {
         batch.put(NativeDatabase.SYSTEM, key(position), Bytes.EMPTY);
     }
 
@@ -116,7 +116,7 @@ final class WriteTrail implements AutoCloseable {
      * Adds the key {@code trail/POSITION}, which marks the latest write, to a write's batch, and
      * deletes the key that marked the previous write.
      */
-    void extend(Batch batch, long position) {
+    void extend(EncodedBatch batch, long position) {
         if (last != null) {
             batch.delete(NativeDatabase.SYSTEM, last);
         }

@@ -6,14 +6,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes to the current database of a store, or to its {@link Backlog} while RocksDB cannot write
- * its files. All methods but {@link #mayBePaused} run under the store's lock for writes.
+ * Writes to the current database of a store, or to its {@link WriteBacklog} while RocksDB cannot
+ * write its files. All methods but {@link #mayBePaused} run under the store's lock for writes.
  */
 final class Writes {
 
     private static final Logger LOG = LoggerFactory.getLogger(Writes.class);
 
-    private final Databases databases;
+    private final OpenDatabases databases;
     private final StoreLocks locks;
     private final long backlogBytesMax;
 
@@ -26,7 +26,7 @@ final class Writes {
      */
     private volatile long checkedErrors;
 
-    Writes(Databases databases, StoreLocks locks, RocksTuning tuning) {
+    Writes(OpenDatabases databases, StoreLocks locks, RocksTuning tuning) {
         this.databases = databases;
         this.locks = locks;
         this.backlogBytesMax = tuning.backlogBytesMax();
@@ -39,7 +39,7 @@ final class Writes {
      * @throws StoreFullException if neither RocksDB nor the backlog takes it
      */
     void write(PendingWrite change) throws IOException {
-        Database current = databases.current();
+        RocksDatabase current = databases.current();
         try {
             current.write(change);
         } catch (StoreFullException e) {
@@ -72,7 +72,7 @@ final class Writes {
 
     /** Checks whether RocksDB accepts writes again, and if so, writes the backlog to it. */
     void resume() throws IOException {
-        Database current = databases.current();
+        RocksDatabase current = databases.current();
         long errors = current.rocks().backgroundErrors();
         try {
             current.writeBacklog();

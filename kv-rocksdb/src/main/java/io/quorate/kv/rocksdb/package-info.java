@@ -14,21 +14,21 @@
  * again.
  *
  * <p>Applications choose it through {@link RocksKvStoreProvider}. To read the code, begin at {@code
- * RocksKvStore} and {@code Database}.
+ * RocksKvStore} and {@code RocksDatabase}.
  *
  * <ul>
- *   <li>Opening: {@code StoreDirectory}, {@code DatabaseOpening}, {@code Catalog}, {@code
+ *   <li>Opening: {@code StoreDirectory}, {@code DatabaseOpening}, {@code DatabaseMetadata}, {@code
  *       NativeDatabase}.
  *   <li>Options, Bloom filters and caches: {@code NativeOptions}, from the settings in {@code
  *       RocksTuning}. {@code RowCache} serves reads of single keys. {@code SharedResources} has the
  *       memory that the stores of a node share.
- *   <li>Writing: {@code Writes}, {@code PendingWrite}, {@code Batch}. {@code FamilyPool} and {@code
- *       StoreUpkeep} provide the families.
+ *   <li>Writing: {@code Writes}, {@code PendingWrite}, {@code EncodedBatch}. {@code FamilyPool} and
+ *       {@code StoreUpkeep} provide the families.
  *   <li>Reading: {@code QueryView}, {@code PinnedView}, {@code RangeReader}, {@code RocksCursor}.
  *   <li>Snapshots: {@code RocksSnapshot}, as files {@code LiveFiles} and {@link
  *       RocksCheckpointFormat}. {@code DatabaseLoader} fills a new database.
- *   <li>A full disk: {@code Writes} holds a {@code Backlog} until {@code Reopening} tries again.
- *       {@code Compactions} and {@code FileScale} adapt to the free space.
+ *   <li>A full disk: {@code Writes} holds a {@code WriteBacklog} until {@code Reopening} tries
+ *       again. {@code Compactions} and {@code FileScale} adapt to the free space.
  *   <li>Damage: {@code RocksErrors} decides what counts as such. {@code WriteTrail}, {@code
  *       ManifestMark} and {@code ManifestCheck} detect lost writes and files, and {@code
  *       TableScrub} wrong checksums.

@@ -29,7 +29,7 @@ final class PinnedViewTest {
             }
         }
         RocksTuning tuning = RocksTuning.of(Settings.defaults(new RocksKvStoreProvider()), false);
-        Database database = DatabaseOpening.writable(directory.resolve("db-1"), tuning);
+        RocksDatabase database = DatabaseOpening.writable(directory.resolve("db-1"), tuning);
         RocksDB db = database.rocks().rocksDb();
         ColumnFamilyHandle family = Family.find(database.families(), Stores.MAIN).handle();
         Path table =

@@ -66,7 +66,7 @@ class StoredFormatsTest {
             @ForAll("entries") List<Entry> entries, @ForAll boolean inSystem)
             throws RocksDBException {
         ColumnFamilyHandle family = inSystem ? db.system() : other;
-        Batch batch = new Batch();
+        EncodedBatch batch = new EncodedBatch();
         try (WriteBatch expected = new WriteBatch()) {
             for (Entry entry : entries) {
                 if (entry.value().isPresent()) {
@@ -88,16 +88,17 @@ class StoredFormatsTest {
             @ForAll @Size(max = 5)
                     Map<@AlphaChars @StringLength(min = 1, max = 64) String, Long> ids)
             throws IOException {
-        Batch batch = new Batch();
-        Catalog.putFormat(batch);
-        Catalog.putPosition(batch, position);
-        ids.forEach((name, id) -> Catalog.putFamily(batch, new Family(name, id, db.system())));
+        EncodedBatch batch = new EncodedBatch();
+        DatabaseMetadata.putFormat(batch);
+        DatabaseMetadata.putPosition(batch, position);
+        ids.forEach(
+                (name, id) -> DatabaseMetadata.putFamily(batch, new Family(name, id, db.system())));
         db.writeUnlogged(batch);
 
-        assertThat(Catalog.read(db)).isEqualTo(new Catalog(position, ids));
+        assertThat(DatabaseMetadata.read(db)).isEqualTo(new DatabaseMetadata(position, ids));
 
-        Batch cleanup = new Batch();
-        ids.keySet().forEach(name -> Catalog.deleteFamily(cleanup, name));
+        EncodedBatch cleanup = new EncodedBatch();
+        ids.keySet().forEach(name -> DatabaseMetadata.deleteFamily(cleanup, name));
         db.writeUnlogged(cleanup);
     }
 
@@ -105,11 +106,12 @@ class StoredFormatsTest {
     void catalogWithANumberOfAnotherSizeIsDamaged(@ForAll @IntRange(max = 16) int size)
             throws IOException {
         Assume.that(size != Long.BYTES);
-        Batch batch = new Batch();
-        Catalog.putFormat(batch);
+        EncodedBatch batch = new EncodedBatch();
+        DatabaseMetadata.putFormat(batch);
         batch.put(NativeDatabase.SYSTEM, Bytes.utf8("position"), Bytes.wrap(new byte[size]));
         db.writeUnlogged(batch);
 
-        assertThatThrownBy(() -> Catalog.read(db)).isInstanceOf(DamagedDatabaseException.class);
+        assertThatThrownBy(() -> DatabaseMetadata.read(db))
+                .isInstanceOf(DamagedDatabaseException.class);
     }
 }

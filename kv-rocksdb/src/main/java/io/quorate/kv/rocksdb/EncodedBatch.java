@@ -10,7 +10,7 @@ import java.util.List;
  * Entries to be written atomically, encoded in the format of RocksDB's {@code WriteBatch}. They are
  * encoded in Java, since a native call for each entry would cost as much as writing the entry.
  */
-final class Batch {
+final class EncodedBatch {
 
     private static final int COUNT_AT = 8;
     private static final int HEADER_BYTES = 12;

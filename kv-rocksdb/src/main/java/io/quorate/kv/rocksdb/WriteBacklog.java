@@ -21,7 +21,7 @@ import org.rocksdb.WriteBatchWithIndex;
  * <p>Any number of threads may read, but none while another one calls {@link #add} or {@link
  * #close}.
  */
-final class Backlog implements AutoCloseable {
+final class WriteBacklog implements AutoCloseable {
 
     /** The memory that an entry takes in the batch and its index, besides its key and value. */
     private static final int ENTRY_BYTES = 80;
@@ -34,7 +34,7 @@ final class Backlog implements AutoCloseable {
 
     private long bytes;
 
-    Backlog(NativeDatabase db) {
+    WriteBacklog(NativeDatabase db) {
         this.db = db;
     }
 
@@ -43,7 +43,7 @@ final class Backlog implements AutoCloseable {
         return bytes;
     }
 
-    void add(Batch batch) throws IOException {
+    void add(EncodedBatch batch) throws IOException {
         try {
             for (Row entry : batch.entries()) {
                 Bytes value = entry.value();
@@ -68,8 +68,8 @@ final class Backlog implements AutoCloseable {
     }
 
     /** An independent copy, for a view that outlives the next write. */
-    Backlog copy() throws IOException {
-        Backlog copy = new Backlog(db);
+    WriteBacklog copy() throws IOException {
+        WriteBacklog copy = new WriteBacklog(db);
         try {
             for (Map.Entry<Integer, ColumnFamilyHandle> family : families.entrySet()) {
                 try (WBWIRocksIterator entries = writes.newIterator(family.getValue())) {

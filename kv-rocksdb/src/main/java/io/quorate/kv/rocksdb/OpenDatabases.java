@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The open databases of a store: the current one, and those that a restore has replaced while
  * snapshots still read them.
  */
-final class Databases {
+final class OpenDatabases {
 
     /** An open database with its number in the store's directory. */
-    record Numbered(Database database, long number) {}
+    record Numbered(RocksDatabase database, long number) {}
 
     /** Fills a new database. */
     private interface Source {
@@ -28,33 +28,33 @@ final class Databases {
 
     private final StoreDirectory directory;
     private final RocksTuning tuning;
-    private final Set<Database> retired = ConcurrentHashMap.newKeySet();
+    private final Set<RocksDatabase> retired = ConcurrentHashMap.newKeySet();
 
     /** The database in use. It is replaced only while all {@link StoreLocks} are held. */
     private volatile Numbered current;
 
-    private Databases(StoreDirectory directory, RocksTuning tuning, Numbered current) {
+    private OpenDatabases(StoreDirectory directory, RocksTuning tuning, Numbered current) {
         this.directory = directory;
         this.tuning = tuning;
         this.current = current;
     }
 
     /** Locks a directory and opens its database. Creates an empty one if there is none. */
-    static Databases open(Path path, RocksTuning tuning) throws IOException {
+    static OpenDatabases open(Path path, RocksTuning tuning) throws IOException {
         NativeLibrary.load();
         StoreDirectory directory = StoreDirectory.open(path);
         try {
             OptionalLong existing = directory.recover();
             if (existing.isEmpty()) {
-                return new Databases(
+                return new OpenDatabases(
                         directory,
                         tuning,
                         build(directory, tuning, 0, DatabaseLoader::createDefaultFamily));
             }
             long number = existing.getAsLong();
-            Database database = openExisting(directory.database(number), tuning);
+            RocksDatabase database = openExisting(directory.database(number), tuning);
             directory.deleteReplaced();
-            return new Databases(directory, tuning, new Numbered(database, number));
+            return new OpenDatabases(directory, tuning, new Numbered(database, number));
         } catch (IOException | RuntimeException e) {
             directory.close();
             throw e;
@@ -65,21 +65,21 @@ final class Databases {
      * Opens an existing database. On a full disk, it is opened read-only, because opening it for
      * writes creates files.
      */
-    private static Database openExisting(Path path, RocksTuning tuning) throws IOException {
+    private static RocksDatabase openExisting(Path path, RocksTuning tuning) throws IOException {
         try {
             return DatabaseOpening.writable(path, tuning);
         } catch (StoreFullException e) {
             if (Shortage.FILES.caused(e)) {
                 throw e;
             }
-            Database database = DatabaseOpening.readOnly(path, tuning);
+            RocksDatabase database = DatabaseOpening.readOnly(path, tuning);
             database.markReadOnly(e);
             return database;
         }
     }
 
     /** Opens the database of a directory without locking or changing it; empty if there is none. */
-    static Optional<Databases> openReadOnly(Path path, RocksTuning tuning) throws IOException {
+    static Optional<OpenDatabases> openReadOnly(Path path, RocksTuning tuning) throws IOException {
         StoreDirectory directory = StoreDirectory.unlocked(path);
         OptionalLong existing = directory.current();
         if (existing.isEmpty()) {
@@ -87,11 +87,11 @@ final class Databases {
         }
         NativeLibrary.load();
         long number = existing.getAsLong();
-        Database database = DatabaseOpening.readOnly(directory.database(number), tuning);
-        return Optional.of(new Databases(directory, tuning, new Numbered(database, number)));
+        RocksDatabase database = DatabaseOpening.readOnly(directory.database(number), tuning);
+        return Optional.of(new OpenDatabases(directory, tuning, new Numbered(database, number)));
     }
 
-    Database current() {
+    RocksDatabase current() {
         return current.database();
     }
 
@@ -116,7 +116,7 @@ final class Databases {
             StoreDirectory directory, RocksTuning tuning, long position, Source source)
             throws IOException {
         long number = directory.begin();
-        @Nullable Database database = null;
+        @Nullable RocksDatabase database = null;
         try (DatabaseLoader loader = new DatabaseLoader(directory.database(number), tuning)) {
             source.loadInto(loader);
             database = loader.finish(position);
@@ -154,7 +154,7 @@ final class Databases {
     /** Closes all databases without a flush, and unlocks the directory. */
     void close() {
         current().close();
-        List.copyOf(retired).forEach(Database::close);
+        List.copyOf(retired).forEach(RocksDatabase::close);
         directory.close();
     }
 }

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class DatabaseTest {
+final class RocksDatabaseTest {
 
     @TempDir Path scratch;
 
-    private static void write(Database database, KvOperation operation) throws IOException {
+    private static void write(RocksDatabase database, KvOperation operation) throws IOException {
         PendingWrite change = new PendingWrite(database, database::reserveFamilies);
         change.addAll(List.of(new PositionedOperation(database.position() + 1, operation)));
         database.write(change);
@@ -27,7 +27,7 @@ final class DatabaseTest {
     void changesAreWrittenWhileAFlushChecksDroppedFamilies() throws Exception {
         Stores.open(scratch, false).close();
         RocksTuning tuning = RocksTuning.of(Settings.defaults(new RocksKvStoreProvider()), false);
-        Database database = DatabaseOpening.writable(scratch.resolve("db-1"), tuning);
+        RocksDatabase database = DatabaseOpening.writable(scratch.resolve("db-1"), tuning);
         write(database, Stores.create("b"));
         for (int i = 0; i <= SmallFamily.ENTRIES_MAX; i++) {
             write(database, Stores.put("b", "k" + i, "v"));

@@ -13,10 +13,10 @@ import org.rocksdb.ColumnFamilyHandle;
  * One database of a store, with its column families and open views. It is either the current one,
  * or one that a restore has replaced while snapshots still read it.
  *
- * <p>Invariant: {@link #families}, the {@link Catalog} and the applied position always agree, as
- * seen by other threads and after a crash.
+ * <p>Invariant: {@link #families}, the {@link DatabaseMetadata} and the applied position always
+ * agree, as seen by other threads and after a crash.
  */
-final class Database {
+final class RocksDatabase {
 
     /** Each creation of families adds one extra spare for every this many existing families. */
     private static final int SPARE_PART = 8;
@@ -50,7 +50,7 @@ final class Database {
      * The writes that wait until RocksDB can write its files again; null if there are none. It is
      * set, changed and removed only while no query runs.
      */
-    private volatile @Nullable Backlog backlog;
+    private volatile @Nullable WriteBacklog backlog;
 
     /** Why the database was opened read-only on a full disk; null if it is writable. */
     private volatile @Nullable StoreFullException readOnlyCause;
@@ -61,7 +61,7 @@ final class Database {
     /** The position up to which the last {@link #flush} has reached. */
     private volatile long flushedPosition;
 
-    private Database(
+    private RocksDatabase(
             NativeDatabase db,
             @Nullable WriteTrail trail,
             RocksTuning tuning,
@@ -86,10 +86,10 @@ final class Database {
      *
      * @throws DamagedDatabaseException if it uses a write-ahead log, and has lost writes
      */
-    static Database of(
+    static RocksDatabase of(
             NativeDatabase db, RocksTuning tuning, TreeMap<String, Family> families, long position)
             throws IOException {
-        return new Database(
+        return new RocksDatabase(
                 db,
                 tuning.logged() ? WriteTrail.check(db, position) : null,
                 tuning,
@@ -226,9 +226,9 @@ final class Database {
 
     /** Adds a write to the backlog. No query may run during this call. */
     void defer(PendingWrite change) throws IOException {
-        Backlog waiting = backlog;
+        WriteBacklog waiting = backlog;
         if (waiting == null) {
-            waiting = new Backlog(db);
+            waiting = new WriteBacklog(db);
             backlog = waiting;
         }
         cache.beginWrite(change.rows(), change.position());
@@ -242,7 +242,7 @@ final class Database {
 
     /** The memory that the backlog takes. The caller holds the lock for writes. */
     long backlogBytes() {
-        Backlog waiting = backlog;
+        WriteBacklog waiting = backlog;
         return waiting == null ? 0 : waiting.bytes();
     }
 
@@ -253,19 +253,19 @@ final class Database {
      * @throws StoreFullException if RocksDB takes no writes
      */
     void writeBacklog() throws IOException {
-        Backlog waiting = backlog;
+        WriteBacklog waiting = backlog;
         if (waiting != null && readOnlyCause == null) {
             waiting.write();
             acceptedPosition = position;
         } else {
             requireWritable();
-            db.writeUnlogged(new Batch());
+            db.writeUnlogged(new EncodedBatch());
         }
     }
 
     /** Frees the backlog. No query may run during this call. */
     void removeBacklog() {
-        Backlog written = backlog;
+        WriteBacklog written = backlog;
         backlog = null;
         if (written != null) {
             written.close();
@@ -354,7 +354,7 @@ final class Database {
     }
 
     private Supplier<PinnedView> opener(long shownPosition, boolean abortable) throws IOException {
-        Backlog waiting = backlog;
+        WriteBacklog waiting = backlog;
         Contents contents = new Contents(db, waiting == null ? null : waiting.copy());
         return () ->
                 new PinnedView(

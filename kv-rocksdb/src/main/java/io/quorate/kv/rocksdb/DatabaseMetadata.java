@@ -18,7 +18,7 @@ import org.rocksdb.RocksIterator;
  * @param position the applied position
  * @param ids the names of the column families, with the ids of their RocksDB families
  */
-record Catalog(long position, Map<String, Long> ids) {
+record DatabaseMetadata(long position, Map<String, Long> ids) {
 
     private static final long FORMAT = 1;
 
@@ -32,7 +32,7 @@ record Catalog(long position, Map<String, Long> ids) {
      * @throws ForeignDatabaseException if this store did not create the database, or a newer
      *     version did
      */
-    static Catalog read(NativeDatabase db) throws IOException {
+    static DatabaseMetadata read(NativeDatabase db) throws IOException {
         requireKnownFormat(db);
         long position = number(db, db.get(db.system(), POSITION_KEY));
         Map<String, Long> ids = new TreeMap<>();
@@ -47,7 +47,7 @@ record Catalog(long position, Map<String, Long> ids) {
             }
             db.requireNoError(entries);
         }
-        return new Catalog(position, ids);
+        return new DatabaseMetadata(position, ids);
     }
 
     /** The applied position according to the table files alone, ignoring the memtables. */
@@ -80,23 +80,23 @@ record Catalog(long position, Map<String, Long> ids) {
         return ByteBuffer.wrap(value).getLong();
     }
 
-    static void putFormat(Batch batch) {
+    static void putFormat(EncodedBatch batch) {
         put(batch, FORMAT_KEY, FORMAT);
     }
 
-    static void putPosition(Batch batch, long position) {
+    static void putPosition(EncodedBatch batch, long position) {
         put(batch, POSITION_KEY, position);
     }
 
-    static void putFamily(Batch batch, Family family) {
+    static void putFamily(EncodedBatch batch, Family family) {
         put(batch, utf8(FAMILY_PREFIX + family.name()), family.id());
     }
 
-    static void deleteFamily(Batch batch, String name) {
+    static void deleteFamily(EncodedBatch batch, String name) {
         batch.delete(NativeDatabase.SYSTEM, Bytes.wrap(utf8(FAMILY_PREFIX + name)));
     }
 
-    private static void put(Batch batch, byte[] key, long number) {
+    private static void put(EncodedBatch batch, byte[] key, long number) {
         byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(number).array();
         batch.put(NativeDatabase.SYSTEM, Bytes.wrap(key), Bytes.wrap(value));
     }
